@@ -277,6 +277,7 @@ import:
   elsewhere_if: [kind=RedisFailover, replicas]
   minor: [parallel-syncs, min-replicas-max-lag]
   outage: 2 * down-after-milliseconds
+  goal: stays_down == 0 # a master that restarts accepts writes until a sentinel demotes it
   together_if: [sentinel.enabled=true, "replicas & sentinel.config.*"]
   implies:
     - {if: [min-replicas-max-lag=0, min-slaves-max-lag=0], set: {min-replicas-to-write: 0}, because: a lag of 0 disables the check}

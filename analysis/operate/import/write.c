@@ -14,6 +14,10 @@
 #include "scenarios/language/read/inputs.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/units.h"
+#include "sim/cluster/needs.h"
+#include "sim/cluster/times.h"
+#include "sim/observe/assumptions.h"
+#include "sim/observe/properties.h"
 
 #define COMMENT_COLUMN 46
 #define DRAFT_LINES_MAX 4096u
@@ -30,7 +34,9 @@ struct draft {
     const char *discreet[DRAFT_LINES_MAX];
     FILE *assumed; /* takes the entries of `assumed:` */
     bool omits_guesses;
-    bool checks_health; /* as the draft before this one has shown */
+    /* As the draft before this one has shown: */
+    bool checks_health, lacks_safety;
+    sim_ns partition_max;
 };
 
 void draft_line(struct draft *d, const struct item *origin, const char *comment, const char *format,
@@ -332,6 +338,35 @@ static bool checks_health(const struct scenario *s)
     return false;
 }
 
+/* As for keepalived: whatever its leaders do, they violate no safety invariant. */
+static bool lacks_safety(const struct scenario *s)
+{
+    if (s == NULL)
+        return false;
+    struct assumptions declared;
+    assumptions_open(&declared, s);
+    return (declared.properties & ~properties_guaranteed(OF_LIVENESS)) == 0;
+}
+
+/* If a node needs nobody to lead, a partition that outlasts the timeout is split brain with any
+ * settings. A guessed fault must not break the goal in that way. */
+static sim_ns partition_max(const struct scenario *s)
+{
+    if (s == NULL || needs_of(s).what != NEEDS_NOBODY)
+        return SIM_FOREVER;
+    return (times_election_timeout(s) / 4 + MILLISECOND - 1) / MILLISECOND * MILLISECOND;
+}
+
+static void write_goals(struct draft *d, const struct cluster *c)
+{
+    const char *own = profile_text(&c->profile, "goal");
+    draft_line(d, NULL, NULL, "\nexpect:");
+    draft_line(d, NULL, "add your own limits; `tune` keeps them", "  - safety_violations == 0");
+    if (d->lacks_safety)
+        draft_line(d, NULL, "the system has no safety invariant", "  - %s",
+                   *own != '\0' ? own : "split_brain == 0");
+}
+
 static void write_faults(struct draft *d, const struct cluster *c, sim_ns pace)
 {
     const char *own = profile_text(&c->profile, "failure");
@@ -340,7 +375,8 @@ static void write_faults(struct draft *d, const struct cluster *c, sim_ns pace)
     draft_line(d, NULL, NULL, "\nfaults:");
     draft_assume(d, "faults", "");
     write_fault(d, 2 * pace, pace, pace, what, "the leader dies, and comes back");
-    write_fault(d, 5 * pace, pace, pace / 2, "isolate: leader", "a short partition");
+    const sim_ns partition = pace / 2 < d->partition_max ? pace / 2 : d->partition_max;
+    write_fault(d, 5 * pace, pace, partition, "isolate: leader", "a short partition");
     if (profile_key(&c->profile, "store")->count > 0)
         write_fault(d, 8 * pace, pace, pace / 2, "pause: store", "the store does not answer");
     if (*profile_text(&c->profile, "writes") != '\0')
@@ -411,8 +447,7 @@ static void write_scenario(struct draft *d, const struct cluster *c,
     }
     if (parts->events == NULL)
         write_faults(d, c, pace);
-    draft_line(d, NULL, NULL, "\nexpect:");
-    draft_line(d, NULL, "add your own limits; `tune` keeps them", "  - safety_violations == 0");
+    write_goals(d, c);
     if (parts->events != NULL)
         parts->events(d, parts->context);
     assume_left_out(d, c);
@@ -485,6 +520,8 @@ static bool make_draft(struct cluster *c, const struct scenario_parts *parts, si
     struct builder b, guesses;
     struct draft d = {&c->arena, builder_open(&b, &c->arena), .line = 1};
     d.checks_health = checks_health(c->scenario);
+    d.lacks_safety = lacks_safety(c->scenario);
+    d.partition_max = partition_max(c->scenario);
     scenario_free(c->scenario);
     document_free(c->document);
     c->scenario = NULL;

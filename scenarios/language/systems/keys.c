@@ -219,6 +219,8 @@ const struct system_key system_import_keys[] = {
      NULL},
     {"settles_late", SHAPE_TEXT, "with any text here, the scenario's `settle` is a minute longer",
      NULL},
+    {"goal", SHAPE_TEXT,
+     "without a safety invariant, the scenario expects this instead of `split_brain == 0`", NULL},
     {"priority_max", SHAPE_TEXT, "the greatest priority. The default replaces a greater one", NULL},
     {"store", SHAPE_TEXTS, "the systems that can be its store", NULL},
     {"store_at", SHAPE_TEXTS, "paths of the store's addresses", NULL},
