@@ -44,6 +44,8 @@ static uint32_t tolerated_failures(const struct scenario *s)
     const struct leader_needs needs = needs_of(s);
     switch (needs.what) {
     case NEEDS_MAJORITY:
+        if (scenario_first_members(s) < 3 && scenario_has_effect(s, FAULT_ADDS))
+            return TOLERATES_UNKNOWN; /* none at first, but perhaps one later */
         return (scenario_first_members(s) - 1) / 2;
     case NEEDS_COUNT:
         return s->nodes - needs.count;
@@ -145,6 +147,20 @@ static bool has_unique_terms(const struct scenario *s)
     return (declared.properties & ELECTION_SAFETY) != 0;
 }
 
+static bool names_transport(const struct scenario *s)
+{
+    const struct yaml *network = yaml_find(scenario_tree(s), "network", NULL);
+    return *s->system != '\0' || yaml_find(network, "transport", NULL) != NULL;
+}
+
+static bool draws_loss(const struct scenario *s)
+{
+    for (uint32_t i = 0; s->chaos.faults > 0 && i < s->chaos.kind_count; i++)
+        if ((fault_kinds[s->chaos.kinds[i]]->effects & FAULT_LOSES) != 0)
+            return true;
+    return false;
+}
+
 struct traits traits_of(const struct scenario *s)
 {
     const struct algorithm *a = s->algorithm;
@@ -169,6 +185,9 @@ struct traits traits_of(const struct scenario *s)
                            .unique_terms = has_unique_terms(s),
                            .has_hiccups = s->hiccup_count > 0,
                            .loses_datagrams = scenario_loses_datagrams(s),
+                           .names_transport = names_transport(s),
+                           .uses_tcp = s->transport == TRANSPORT_TCP,
+                           .draws_loss = draws_loss(s),
                            .change_cost = seconds(s->leader_change_cost),
                            .store_away = store_away(s),
                            .warm_up = seconds(distribution_upper(&s->workload.warm_up)),

@@ -64,6 +64,9 @@ struct traits {
     bool pauses;         /* a fault pauses processes */
     bool has_hiccups;
     bool loses_datagrams; /* see scenario_loses_datagrams() */
+    bool names_transport; /* or has a system; otherwise, the algorithm's default applies */
+    bool uses_tcp;
+    bool draws_loss;      /* `loss` is among the kinds of its `chaos` */
     bool asynchronous;    /* the leader alone acknowledges them */
     bool needs_nobody;    /* a node can lead without any other */
     bool fenced;          /* its guard is fencing */

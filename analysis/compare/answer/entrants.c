@@ -93,13 +93,28 @@ static double missed_share(const struct contender *c, const struct variant_facts
                 contender_mean(c, SCORE_MISSED_FAULTS));
 }
 
-/* In a study of one election, no leader is lost, so neither timeouts nor guards matter. */
-static struct entrant entrant_of(const struct verdict *v, const struct contender *c, uint32_t group)
+static enum open_transport open_transport_of(const struct traits *t)
 {
+    if (t->names_transport)
+        return TRANSPORT_SETTLED;
+    if (t->uses_tcp)
+        return TRANSPORT_RETRANSMITS;
+    return t->loses_datagrams || t->draws_loss ? TRANSPORT_LOSES : TRANSPORT_SETTLED;
+}
+
+/* In a study of one election, no leader is lost, so neither timeouts nor guards matter. */
+static struct entrant entrant_of(const struct verdict *v, const struct contenders *all,
+                                 uint32_t group)
+{
+    const struct contender *c = &all->all[group];
     const struct traits *t = &c->traits;
     const bool has_failovers = v->study.kind != STUDY_OF_ELECTION;
+    /* A note leaves the goals untested. The variant stays in, or else a worse one would win. */
+    const bool has_note = configuration_note_exists(&c->untested.configuration);
     const bool misses_goal = marks_runs(v, group, FAILURE_MISSED_GOAL) > 0
-                             || marks_runs(v, group, FAILURE_OPEN_GOAL) > 0;
+                             || (marks_runs(v, group, FAILURE_OPEN_GOAL) > 0 && !has_note);
+    const bool lacks_spare = has_failovers && v->facts[group].defect == DEFECT_NO_SPARE
+                             && (all->had_crash || all->had_partition);
     const bool never_led = c->sums.never_led > 0 || v->facts[group].defect == DEFECT_NO_LEADER;
     const bool has_limit
         = v->timeout_key != NULL || v->checks.objectives[group].rate_limit.is_objective;
@@ -109,6 +124,7 @@ static struct entrant entrant_of(const struct verdict *v, const struct contender
                             .missed = has_failovers ? missed_share(c, &v->facts[group]) : 0,
                             .is_unsafe = marks_have_sign(v, group, SIGN_UNSAFE),
                             .misses_goal = misses_goal,
+                            .lacks_spare = lacks_spare,
                             .stays_down
                             = never_led || problems_have(&c->problems, PROBLEM_STAYS_DOWN),
                             .has_storms = c->sums.storms.runs > 0,
@@ -121,7 +137,9 @@ static struct entrant entrant_of(const struct verdict *v, const struct contender
                             .was_isolated = c->was_isolated,
                             .was_paused = c->was_paused,
                             .loses_writes = marks_runs(v, group, FAILURE_LOST_WRITES) > 0,
-                            .counts_lost_writes = v->facts[group].counts_lost_writes};
+                            .counts_lost_writes = v->facts[group].counts_lost_writes,
+                            .has_note = has_note,
+                            .transport = open_transport_of(t)};
 }
 
 void entrants_gather(struct arena *arena, const struct run_groups *groups,
@@ -133,7 +151,7 @@ void entrants_gather(struct arena *arena, const struct run_groups *groups,
     v->timeout_key = s.timeout != NULL ? s.timeout->key : NULL;
     for (uint32_t i = 0; i < groups->count; i++) {
         struct entrant *e = &entrants[i];
-        *e = entrant_of(v, &all->all[i], i);
+        *e = entrant_of(v, all, i);
         /* Likeness is not transitive, so a group joins the set of the first one that is like it. */
         e->condition = e->variant = e->family = i;
         e->condition = entrants[first_like(&s, i, share_condition)].condition;

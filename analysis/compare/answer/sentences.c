@@ -322,6 +322,11 @@ static struct refusal lack_words(const struct telling *t, const struct contest *
                                 "Add a workload, such as --set workload.interval=1s."};
     if (c->lack == LACK_FAULTS)
         return (struct refusal){"more faults missed it", "Add `wait_for_leader: true`."};
+    if (c->lack == LACK_SCENARIO) /* CAVEAT_CONFIGURATION says what to do */
+        return (struct refusal){"it was not tested", NULL};
+    if (c->lack == LACK_TRANSPORT)
+        return (struct refusal){"packets are lost, and only some variants default to TCP",
+                                "Add --set network.transport=tcp, or datagram."};
     const char *faults = telling_join(t, s->was_isolated ? "" : "`isolate: leader`", " and ",
                                       s->was_paused ? "" : "`pause: leader`");
     const char *verbs
@@ -348,6 +353,8 @@ static struct refusal refusal_of(const struct telling *t, const struct contest *
     case NO_CHOICE_UNSAFE:
         return (struct refusal){"every variant is unsafe", NULL};
     case NO_CHOICE_STAYS_DOWN:
+        if (t->standings[c->subject].out == OUT_NO_SPARE)
+            return (struct refusal){"no safe variant can fail over", "Add a node."};
         return (struct refusal){t->standings[c->subject].out == OUT_STAYS_DOWN
                                     ? "every safe variant stays down"
                                     : "no safe variant is highly available in this scenario",

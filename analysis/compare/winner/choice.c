@@ -85,6 +85,8 @@ static enum exclusion own_exclusion(const struct lineup *l, uint32_t group)
         return OUT_UNSAFE;
     if (e->misses_goal)
         return OUT_GOALS;
+    if (e->lacks_spare)
+        return OUT_NO_SPARE;
     if (e->stays_down)
         return OUT_STAYS_DOWN;
     return e->is_decided && e->ruling == RATE_TOO_HIGH ? OUT_SHORT_TIMEOUT : OUT_NOT;
@@ -170,6 +172,7 @@ static struct contest without_entrants(const struct lineup *l, uint32_t conditio
 {
     static const enum no_choice reasons[] = {[OUT_SHORT_TIMEOUT] = NO_CHOICE_SHORT_TIMEOUT,
                                              [OUT_GOALS] = NO_CHOICE_GOALS,
+                                             [OUT_NO_SPARE] = NO_CHOICE_STAYS_DOWN,
                                              [OUT_STAYS_DOWN] = NO_CHOICE_STAYS_DOWN,
                                              [OUT_UNSAFE] = NO_CHOICE_UNSAFE};
     const struct standing *s = l->standings;
@@ -204,14 +207,26 @@ static bool wins_by_timeout(const struct lineup *l, uint32_t group)
     return false;
 }
 
+/* A rival that is out may pass with the other transport, unless it is unsafe or has no spare. */
+static bool differs_by_transport(const struct lineup *l, uint32_t group, uint32_t rival)
+{
+    const enum open_transport own = l->all[group].transport, other = l->all[rival].transport;
+    return own != other && own != TRANSPORT_SETTLED && other != TRANSPORT_SETTLED
+           && !l->standings[rival].is_unsafe && !l->all[rival].lacks_spare;
+}
+
 static enum lack lack_of(const struct lineup *l, uint32_t group)
 {
     const struct entrant *own = &l->all[group];
+    if (own->has_note)
+        return LACK_SCENARIO;
     enum lack lack = LACK_NOTHING;
     for (uint32_t i = own->condition; i < l->count; i++) {
         const struct entrant *rival = &l->all[i];
         if (rival->condition != own->condition)
             continue;
+        if (differs_by_transport(l, group, i))
+            return LACK_TRANSPORT;
         if (rival->loses_writes && !own->counts_lost_writes)
             return LACK_LOG;
         if (l->standings[i].out == OUT_NOT && own->missed > rival->missed + MISSED_SLACK)

@@ -30,6 +30,7 @@ enum exclusion { /* why a variant does not compete; the worst reason last */
                  OUT_UNSTABLE,
                  OUT_SHORT_TIMEOUT,
                  OUT_GOALS,
+                 OUT_NO_SPARE, /* it tolerates no failure, and the runs have one */
                  OUT_STAYS_DOWN,
                  OUT_UNSAFE
 };
@@ -39,7 +40,15 @@ enum lack { /* what the runs have not shown about a variant */
             LACK_WORKLOAD, /* it has no guard, and no write shows what a pause does */
             LACK_GUARD,    /* it has none, and its leader was not both isolated and paused */
             LACK_LOG,      /* a rival lost writes, and this variant cannot count them */
-            LACK_FAULTS    /* more faults missed it than a rival */
+            LACK_FAULTS,   /* more faults missed it than a rival */
+            LACK_SCENARIO, /* see struct configuration_note */
+            LACK_TRANSPORT /* packets are lost, and a rival has another transport by default */
+};
+
+enum open_transport { /* what the default gives a variant whose scenario names no transport */
+                      TRANSPORT_SETTLED, /* the scenario names one, or it loses hardly a datagram */
+                      TRANSPORT_RETRANSMITS,
+                      TRANSPORT_LOSES
 };
 
 /* What the rule knows about one group of runs. */
@@ -54,7 +63,7 @@ struct entrant {
     double longest_timeout; /* s; orders a family */
     double missed;          /* the share of its runs that a fault missed */
     bool has_value;         /* of the deciding metric; no outage counts as 0 */
-    bool is_unsafe, misses_goal, stays_down, has_storms;
+    bool is_unsafe, misses_goal, lacks_spare, stays_down, has_storms;
     bool flaps; /* and no limit on the rate of false failovers applies */
     /* Only if the timeout varies, and only after `is_decided`: */
     bool is_decided;
@@ -65,6 +74,8 @@ struct entrant {
     bool needs_guard, writes, was_isolated, was_paused;
     bool may_share_terms; /* two of its leaders may, and no guard can tell those apart */
     bool loses_writes, counts_lost_writes;
+    bool has_note; /* see struct configuration_note */
+    enum open_transport transport;
 };
 
 /* What the rule finds about that group. */

@@ -26,8 +26,7 @@ const char *valueless_reason(const struct scenario *s, const char *metric);
 /* Faults that cannot test the goals; these are in misreadings.c. `chaos` has no `for`, and none of
  * its faults can outlast the timeout. */
 bool chaos_is_too_short(const struct scenario *s);
-/* A fault names a region, and one of several services is in none. A single one, such as a managed
- * store, lies outside all regions. */
+/* A fault names a region, and a service is in none. */
 bool region_faults_miss_services(const struct scenario *s);
 
 #endif

@@ -75,13 +75,14 @@ ends_with 0 run s.db 1 --set chaos.for=1s
 all_give 0 --set chaos.for=timeouts
 all_give 0 --set 'expect=[]'
 
-# ---- Several services need regions if a fault hits one ----
+# ---- Services need regions if a fault hits one ----
 scenario 'system: redis_sentinel' 'cluster: {nodes: 3, regions: {east: [n1, n2], west: [n3]}}' 'duration: 3m' \
     'faults: [{at: 60s..70s, crash: west}]' 'expect: [downtime.max < 60s]'
 all_give 1
 all_give 0 --set 'cluster.regions={east: [n1, n2, s1, s2], west: [n3, s3]}'
 all_give 0 --set faults.0.crash=n3
-all_give 0 --set system=kubernetes # its single store lies outside all regions
+all_give 1 --set system=kubernetes
+all_give 0 --set system=kubernetes --set 'cluster.regions={east: [n1, n2], west: [n3], cloud: [store]}'
 
 # ---- With --strict, a warning about the file fails, too ----
 scenario "${raft[@]}" 'faults: [{at: 1s..2s, crash: leader}]' 'expect: [messages > 0]' 'chaos: {faults: 0, for: 1s}'
