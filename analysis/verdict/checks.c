@@ -1,9 +1,9 @@
 #include "analysis/verdict/checks.h"
 
-#include <math.h>
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/problems/demands.h"
 #include "analysis/runner/warnings.h"
 #include "sim/observe/metric_traits.h"
 
@@ -28,7 +28,7 @@ static enum check_result result_of(const struct checked_goal *goal, bool may_be_
     const struct tally *t = &goal->tally;
     if (goal->kind != EXPECTED_SOMETIMES && tally_unmet(t) > 0)
         return t->failed > 0 ? CHECK_FAILED : CHECK_UNDECIDED;
-    if (t->passed > t->unmeasured)
+    if (t->passed > t->unmeasured || goal->is_moot)
         return CHECK_PASSED;
     return goal->kind != EXPECTED_SOMETIMES || may_be_shown ? CHECK_SKIPPED : CHECK_FAILED;
 }
@@ -62,6 +62,27 @@ static struct checked_expectation *shared_goal(struct arena *arena, struct check
     return &c->expectations[place->value - 1];
 }
 
+static bool binds_each_run(const struct ledger *ledger, const struct ledger_goal *goal)
+{
+    return goal->kind == EXPECTED_ALWAYS && goal->runs == ledger->runs;
+}
+
+static bool forbids_failover(const struct ledger *ledger)
+{
+    for (size_t i = 0; i < ledger->goal_count; i++)
+        if (binds_each_run(ledger, &ledger->goals[i])
+            && goal_forbids_failover(ledger->goals[i].text))
+            return true;
+    return false;
+}
+
+static bool is_moot(const struct ledger *ledger, const struct ledger_goal *goal)
+{
+    const bool had_nothing = goal->runs > 0 && goal->tally.unmeasured == goal->runs;
+    return goal->kind == EXPECTED_ALWAYS && had_nothing && goal_limits_failover(goal->text)
+           && forbids_failover(ledger);
+}
+
 static void take_goals(struct arena *arena, struct checks *c, struct distinct *places,
                        uint32_t variant)
 {
@@ -71,9 +92,11 @@ static void take_goals(struct arena *arena, struct checks *c, struct distinct *p
         const struct ledger_goal *goal = &v->ledger->goals[i];
         const struct tally t = goal->tally;
         sim_assert(tally_judged(&t) + t.unreached + t.excused == goal->runs);
-        v->goals[i] = (struct checked_goal){goal->text, goal->kind, .tally = t};
+        v->goals[i] = (struct checked_goal){goal->text, goal->kind, .tally = t,
+                                            .is_moot = is_moot(v->ledger, goal)};
         struct checked_expectation *shared = shared_goal(arena, c, places, goal);
         shared->of[variant] = &v->goals[i];
+        shared->all.is_moot |= v->goals[i].is_moot;
         add_tally(&shared->all.tally, &t);
     }
     sim_assert(tally_judged(&v->ledger->invariants.tally) == v->ledger->runs);
@@ -122,30 +145,12 @@ static enum check_result judge_goals(struct arena *arena, struct checks *c, stru
     return worst;
 }
 
-/* Whether the goal would be false without the problems of these subjects, whatever the other
- * metrics are. */
-static bool needs_problem(struct arena *arena, const char *goal, unsigned subjects)
-{
-    struct metric_value *values = arena_array(arena, metric_count(), sizeof *values);
-    for (uint32_t i = 0; i < metric_count(); i++) {
-        const double best = metric_infos[i].unit == UNIT_RATIO ? 1 : 0;
-        values[i] = (metric_traits_of(&metric_infos[i]).subject & subjects) != 0
-                        ? (struct metric_value){true, false, best, best}
-                        : (struct metric_value){true, true, 0, (double) INFINITY};
-    }
-    struct diagnostics ignored = {0}; /* a step is no expression */
-    struct expression *e = expression_parse(goal, strlen(goal), "", 0, 0, NULL, 0, &ignored);
-    const bool is_false = e != NULL && expression_evaluate(e, values) == TRUTH_FALSE;
-    expression_free(e);
-    diagnostics_clear(&ignored);
-    return is_false;
-}
-
 bool checks_goal_needs_downtime(struct arena *arena, const char *goal)
 {
     const unsigned outages = ABOUT_START | ABOUT_OUTAGES | ABOUT_ANY_OUTAGE | ABOUT_WRITE_OUTAGES
                              | ABOUT_STUCK_CLUSTER;
-    return needs_problem(arena, goal, outages);
+    (void) arena;
+    return goal_needs_problem(goal, outages) || goal_allows_staying_down(goal);
 }
 
 static bool expects_downtime(struct arena *arena, const struct checks *c, uint32_t variant)
@@ -184,12 +189,11 @@ static bool has_gaps(struct arena *arena, const struct checks *c, uint32_t varia
 }
 
 /* Whether each run must pass an expectation such as `safety_violations > 0`. */
-static bool expects_violation(struct arena *arena, const struct ledger *ledger)
+static bool expects_violation(const struct ledger *ledger)
 {
-    for (const struct ledger_goal *g = ledger->goals;
-         g != NULL && g < ledger->goals + ledger->goal_count; g++)
-        if (g->kind == EXPECTED_ALWAYS && g->runs == ledger->runs
-            && needs_problem(arena, g->text, ABOUT_VIOLATIONS))
+    for (size_t i = 0; i < ledger->goal_count; i++)
+        if (binds_each_run(ledger, &ledger->goals[i])
+            && goal_needs_problem(ledger->goals[i].text, ABOUT_VIOLATIONS))
             return true;
     return false;
 }
@@ -199,8 +203,7 @@ static void judge_variant(struct arena *arena, struct checks *c, struct distinct
 {
     struct checked_variant *v = &c->variants[variant];
     const enum objective_result objective = objectives_worst(&c->objectives[variant]);
-    v->breaks_invariants
-        = v->ledger->invariants.tally.failed > 0 && !expects_violation(arena, v->ledger);
+    v->breaks_invariants = v->ledger->invariants.tally.failed > 0 && !expects_violation(v->ledger);
     const bool fails = objective == OBJECTIVE_FAIL || v->breaks_invariants;
     v->has_failed = fails || v->ledger->limited > 0;
     v->has_goals = c->rules.is_compared || v->ledger->goal_count + c->objectives[variant].count > 0;

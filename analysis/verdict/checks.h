@@ -36,6 +36,7 @@ struct checked_goal { /* an expectation or a step */
     enum check_result result;
     const char *skipped;  /* with CHECK_SKIPPED: why, as a clause; else NULL */
     bool is_untested;     /* it is skipped, and that gives the status 1 */
+    bool is_moot;         /* it limits a failover that another goal forbids, and so it passes */
     bool is_cut_short;    /* it is undecided only in runs that ended at a failed step */
     bool holds_elsewhere; /* a `sometimes` that only other variants have shown */
 };
@@ -91,7 +92,8 @@ bool checks_read(struct database *database, const struct run_groups *groups,
                  const struct contenders *contenders, struct check_rules rules, struct arena *arena,
                  struct checks *checks, struct failure *failure);
 
-/* Whether the goal is false without downtime. A test with such a goal may stay down. */
+/* Whether the goal is false without downtime, or allows `stays_down` to be 1. A test with such a
+ * goal may stay down. */
 bool checks_goal_needs_downtime(struct arena *arena, const char *goal);
 
 /* Whether single runs are to blame for the goal, so that it has a first seed. */

@@ -1,6 +1,7 @@
 /* The verdict on an expectation or a step, as text and as JSON. */
 #include <inttypes.h>
 
+#include "analysis/problems/demands.h"
 #include "analysis/verdict/checks.h"
 
 static bool is_open(const struct checked_goal *goal)
@@ -30,6 +31,8 @@ static struct phrase tally_words(const struct checked_goal *goal)
         return phrase_format("true in %" PRIu64 " of %s", t->passed, runs.text);
     if (tally_unmet(t) > 0)
         return unmet_words(t);
+    if (goal->is_moot && t->unmeasured == t->passed)
+        return phrase_format(NO_FAILOVER_DEMANDED);
     if (t->unmeasured > 0)
         return phrase_format("in %s; %" PRIu64 " had nothing to measure",
                              phrase_counted(t->passed - t->unmeasured, "run").text, t->unmeasured);

@@ -6,6 +6,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/memory.h"
+#include "analysis/problems/demands.h"
 #include "analysis/rate/estimate.h"
 #include "analysis/rate/stored.h"
 #include "analysis/record/settling.h"
@@ -60,13 +61,18 @@ static bool term_reads(const struct objective_term *t, uint32_t metric)
     return term_reads(t->left, metric) || term_reads(t->right, metric);
 }
 
+static bool is_read(const struct objective_runs *runs, uint32_t metric)
+{
+    for (uint32_t i = 0; i < runs->objectives.count; i++)
+        if (term_reads(runs->objectives.all[i].root, metric))
+            return true;
+    return false;
+}
+
 /* NULL if no objective reads the metric. */
 static struct objective_row *row_for(struct objective_runs *runs, uint32_t metric)
 {
-    bool is_read = false;
-    for (uint32_t i = 0; i < runs->objectives.count; i++)
-        is_read |= term_reads(runs->objectives.all[i].root, metric);
-    if (!is_read)
+    if (!is_read(runs, metric))
         return NULL;
     if (runs->rows == NULL)
         runs->rows = memory_array(metric_count(), sizeof *runs->rows);
@@ -178,6 +184,8 @@ void objective_runs_add(struct objective_runs *runs, const struct run_record *re
     const struct run_result *r = &record->result;
     const struct untested untested = untested_of(record);
     const struct problems problems = problems_of(record, 0);
+    runs->forbids_failover = (runs->count == 0 || runs->forbids_failover)
+                             && scenario_forbids_failover(record->scenario);
     note_facts(runs, scenario_facts_of_run(record));
     count_run(runs, &untested, (double) r->ended_at / 1e9);
     note_problems(runs, (int64_t) runs->count, &problems);
@@ -356,6 +364,40 @@ static bool read_metric(const struct stored_groups *s, uint32_t metric)
     return good;
 }
 
+/* Whether an objective reads a metric that needs a failover, and no run has a value of it. */
+static bool lacks_failover(const struct objective_runs *runs)
+{
+    for (uint32_t i = 0; i < metric_count(); i++)
+        if (metric_has_flag(&metric_infos[i], METRIC_NEEDS_ELECTION) && is_read(runs, i)
+            && runs->rows[i].whole.count == 0)
+            return true;
+    return false;
+}
+
+/* The stored goals do not depend on a scenario that may be gone. */
+static bool read_demands(const struct stored_groups *s)
+{
+    bool is_needed = false;
+    for (uint32_t i = 0; i < s->groups->count; i++)
+        is_needed |= lacks_failover(&s->runs[i]);
+    if (!is_needed)
+        return true;
+    uint64_t *forbidding = arena_array(s->arena, s->groups->count, sizeof *forbidding);
+    int64_t counted = 0;
+    struct stored_expectation row;
+    struct selection rows = select_expectations(s->database, &row, s->failure);
+    while (selection_next(&rows)) {
+        const uint32_t group = groups_of(s->groups, row.run);
+        const bool is_binding = row.knows_kind && !row.sometimes;
+        if (group == GROUP_NONE || row.run == counted || !is_binding
+            || !goal_forbids_failover(row.text))
+            continue;
+        counted = row.run;
+        s->runs[group].forbids_failover = ++forbidding[group] == s->runs[group].count;
+    }
+    return selection_close(&rows);
+}
+
 static bool read_rate(const struct stored_groups *s, uint32_t group)
 {
     struct objective_runs *runs = &s->runs[group];
@@ -389,6 +431,7 @@ struct objective_verdicts *objectives_read(struct database *d, const struct run_
     bool good = !any || (sweep_plan_of(d, &plan, failure) && read_runs(&s));
     for (uint32_t metric = 0; any && good && metric < metric_count(); metric++)
         good = read_metric(&s, metric);
+    good = good && read_demands(&s);
     for (uint32_t i = 0; i < groups->count; i++) {
         s.runs[i].is_sequential = plan.seeds != SEEDS_FIXED;
         s.runs[i].is_shard = plan.shard_count > 1;

@@ -22,6 +22,7 @@ struct objective_runs {
     } * rows;                           /* by metric */
     bool is_sequential, is_shard;
     bool selects_seed;              /* then nobody estimates a rate */
+    bool forbids_failover;          /* see scenario_forbids_failover() */
     bool lacks_facts;               /* of some run: see stored_facts.h */
     sim_ns write_interval, timeout; /* the longest of all runs; 0: none, or unknown */
     double settle_seconds;          /* of all runs */

@@ -115,8 +115,10 @@ static enum objective_result judge_estimate(struct arena *arena, const struct ob
 {
     struct objective_row *rows = &runs->rows[v->metric - metric_infos];
     const struct estimate undiluted = measure(runs, rows, v);
+    v->is_moot = v->samples == 0 && runs->forbids_failover && limit.is_upper
+                 && metric_has_flag(v->metric, METRIC_NEEDS_ELECTION);
     if (v->samples == 0)
-        return OBJECTIVE_NOT_TESTED;
+        return v->is_moot ? OBJECTIVE_PASS : OBJECTIVE_NOT_TESTED;
     if (is_endless(runs, &rows->whole, v)) {
         v->estimate.high = (double) INFINITY;
         v->estimate.at_least = true;

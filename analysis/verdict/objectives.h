@@ -28,6 +28,7 @@ struct objective_verdict {
     struct estimate estimate; /* only with samples */
     uint64_t samples;         /* single times for a percentile, and otherwise runs */
     bool is_joined;           /* it has `and` or `or` */
+    bool is_moot;             /* it passes without samples: an expectation forbids the failover */
     bool is_upper;            /* the value must stay below the limit */
     bool is_sequential;       /* `--runs auto` made the runs */
     bool is_of_shard;         /* which tests no objective */

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/problems/demands.h"
 #include "analysis/verdict/objectives.h"
 #include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/text/ascii.h"
@@ -112,6 +113,8 @@ static const char *lack_of_estimate(struct arena *arena, const struct objective_
         return arena_format(arena, "%" PRIu64 " of %s ended early", v->ended_early, runs.text);
     if (v->obstacle != NULL)
         return v->obstacle;
+    if (v->is_moot)
+        return NO_FAILOVER_DEMANDED;
     /* These counts have a value in every run in which they can vary. */
     const char *constant = constant_reason(CONSTANTS_ALL, v->metric->name);
     if (v->samples == 0 && constant != NULL)

@@ -36,7 +36,7 @@ static struct variant_facts facts_of(const struct contender *c)
 {
     const double runs = (double) c->run_count;
     return (struct variant_facts){
-        .missed = c->untested.missed,
+        .missed = untested_missed_runs(&c->untested),
         .ended_early = c->untested.ended_early,
         .timeout
         = c->traits.failure_timeout > 0 ? c->traits.failure_timeout : c->traits.least_timeout,

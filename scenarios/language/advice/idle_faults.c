@@ -13,8 +13,6 @@ static const char *idle_by_time(const struct scenario *s, const struct fault_spe
     const bool is_undone = fault_kinds[f->kind]->duration == FAULT_LASTING;
     const bool is_drawn = f->gaps != NULL && !f->has_first;
     const struct sim_range first = fault_first_time(f);
-    if (is_drawn && first.min > s->duration)
-        return "does not occur in many runs: on average, `every` is longer than `duration`";
     if (!is_drawn && f->until > 0 && first.min >= f->until)
         return "never begins: `every` must be shorter than `until`";
     if (!is_drawn && first.min > s->duration)
@@ -23,8 +21,6 @@ static const char *idle_by_time(const struct scenario *s, const struct fault_spe
         return "never begins: `at` must be earlier than `duration`";
     if (!is_drawn && f->recurring && first.min == s->duration)
         return "never begins: `every` must be shorter than `duration`";
-    if (!is_drawn && first.max > s->duration)
-        return "does not occur in some runs: `every` can be longer than `duration`";
     if (!is_drawn && first.min == s->duration && s->settle == 0)
         return "can show nothing: the run ends when it begins";
     if (!is_drawn && first.min == s->duration && is_undone && s->heal == HEAL_ALL)
