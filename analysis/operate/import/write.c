@@ -520,7 +520,8 @@ static bool make_draft(struct cluster *c, const struct scenario_parts *parts, si
     struct builder b, guesses;
     struct draft d = {&c->arena, builder_open(&b, &c->arena), .line = 1};
     d.checks_health = checks_health(c->scenario);
-    d.lacks_safety = lacks_safety(c->scenario);
+    /* The caller's events can reproduce an incident, which may have had split brain. */
+    d.lacks_safety = parts->events == NULL && lacks_safety(c->scenario);
     d.partition_max = partition_max(c->scenario);
     scenario_free(c->scenario);
     document_free(c->document);

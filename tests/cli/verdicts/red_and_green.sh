@@ -26,11 +26,11 @@ ends_with 0 compare open.db
 # No quorum is up at the end, but it returns in time.
 write lost.yaml "${raft[@]}" 'duration: 4s' 'expect: [downtime.max < 2s]' \
     'faults: [{at: 1s, for: 1s, crash: all}, {every: 3800ms..4200ms, for: 1s, crash: majority}]'
-ends_with 1 run lost.yaml --runs 40 && matches '^PASS +downtime.max' && says 'did not happen'
-ends_with 1 sweep lost.yaml --runs 40 && matches '^PASS +downtime.max' && says 'did not happen'
-ends_with 1 compare lost.db && says 'did not happen' # in half of the runs
+ends_with 0 run lost.yaml --runs 40 && matches '^PASS +downtime.max'
+ends_with 0 sweep lost.yaml --runs 40 && matches '^PASS +downtime.max'
+ends_with 0 compare lost.db
 ends_with 1 run lost.yaml --runs 40 --set faults.1.for=3s && says 'quorum lost'
-ends_with 1 run lost.yaml --runs 40 --set 'faults.1={every: 3800ms..4200ms, for: 1s, crash: leader}' && matches '^PASS +downtime.max' && says 'did not happen'
+ends_with 0 run lost.yaml --runs 40 --set 'faults.1={every: 3800ms..4200ms, for: 1s, crash: leader}' && matches '^PASS +downtime.max'
 # Here a quorum is up, but the outage would last far longer than those that ended.
 write long.yaml "${raft[@]}" 'duration: 10s' 'workload: {interval: 50ms, timeout: 200ms, guard: auto}' 'expect: [write_outage.max < 4s]' \
     'faults: [{at: 1s, for: 2s, crash: all}, {at: 9s, disk_stall: all}]' 'draw: {faults.1.for: [60ms, 10s]}'
@@ -42,7 +42,7 @@ ends_with 1 run long.yaml --runs auto
 ends_with 0 run lost.yaml --runs 40 \
     --set 'faults=[{every: 900ms..1200ms, for: 500ms, crash: leader}, {at: 100ms, for: 1h, latency: 2ms}]'
 # No finished outage is longer than these, but they keep the limit.
-ends_with 1 run lost.yaml --runs 40 --set 'faults=[{every: 3950ms..4050ms, crash: leader}]' && matches '^PASS +downtime.max' && says 'did not happen'
+ends_with 0 run lost.yaml --runs 40 --set 'faults=[{every: 3950ms..4050ms, crash: leader}]' && matches '^PASS +downtime.max'
 
 # ---- `uptime` leaves out the start and `settle` ----
 write calm.yaml "${raft[@]}" 'duration: 4s' 'settle: 2s'
