@@ -44,7 +44,7 @@ scenario 'draw: {faults.0.crash: [[n1, n2], [n3]]}' 'faults: [{at: 10s, crash: [
 expecting 0 'split_brain == 0, stays_down <= 1'
 expecting 0 'split_brain == 0 and stays_down < 2'
 expecting 1 'split_brain == 0, sometimes: stays_down == 0'
-ends_with 1 run s.yaml --runs 20 --set 'expect=[split_brain == 0]' && says '`stays_down <= 1`'
+ends_with 1 run s.yaml --runs 20 --set 'expect=[split_brain == 0]' && says 'stays_down <= 1'
 
 # ---- Beside other faults, a disk stall is tested if any write falls into it ----
 stall='{at: 12s, for: 3s, disk_stall: leader}'
