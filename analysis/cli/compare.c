@@ -69,7 +69,9 @@ static bool has_suite(const struct cli *cli)
     const char *new = cli->arguments[0], *old = cli_text(cli, &option_against);
     if (old == NULL)
         return false;
-    if (is_folder_or_revision(new)) /* also a misspelt folder */
+    if (file_name_is_folder(new))
+        return true;
+    if (is_folder_or_revision(new)) /* a misspelt folder */
         return file_name_is_yaml(old) || is_folder_or_revision(old);
     return file_name_is_yaml(new) && is_folder_or_revision(old);
 }
@@ -222,8 +224,9 @@ const struct command compare_command = {
       "cannot tell, or if a sweep of the new file would fail. It also takes two databases. "
       "See `conclave describe compare_rules`.\n\n"
       "`compare tests/ --against HEAD^` compares each test with its version in a git revision, or "
-      "in another folder. A test that is new or unchanged, or whose old version is invalid, is "
-      "only run. The table has the median failover, or the first --metric.",
+      "in another folder. A test that is new, unchanged or repaired, or that has other faults and "
+      "the same settings, is only run. The status is 2 if an old test lacks one of its files. "
+      "The table has the median failover, or the first --metric.",
     .example = "conclave compare storm.db --metric elections --metric availability",
     .options = OPTIONS(
         TAKES(option_variant), TAKES(option_json), TAKES(option_junit), TAKES(option_metric),

@@ -15,6 +15,7 @@
 #include "analysis/base/text.h"
 #include "analysis/runner/not_scenario.h"
 #include "analysis/runner/shipped.h"
+#include "scenarios/language/read/input_supply.h"
 #include "scenarios/language/text/encoding.h"
 
 /* Above the limits of the language and of `import`, so that these report theirs. */
@@ -105,7 +106,9 @@ static const char *name_of(struct arena *arena, const struct base_request *reque
     const char *path = request->path->text;
     const bool is_relative = !request->is_of_command_line && *path != '/';
     const char *folder = is_relative ? bases_folder_of(arena, request->path->source->name) : "";
-    const char *whole = arena_format(arena, "%s%s", folder, path);
+    const char *whole = arena_format(
+        arena, "%s",
+        input_supply(request->path->source->name, arena_format(arena, "%s%s", folder, path)));
     const char *brief = shortened(arena, folder, path);
     const char *real = real_path(arena, whole), *real_brief = real_path(arena, brief);
     const bool is_same = real != NULL && real_brief != NULL && strcmp(real, real_brief) == 0;
@@ -116,6 +119,7 @@ static const char *name_of(struct arena *arena, const struct base_request *reque
 static bool cannot_read(struct reader *r, const struct base *base, const char *path,
                         const char *why)
 {
+    input_supply_miss();
     complain(r, base->path, NULL, "cannot read the base `%.200s`: %s", path, why);
     return false;
 }
@@ -127,6 +131,7 @@ bool bases_allow(struct reader *r, const struct base *base, const char *path)
         return cannot_read(r, base, path, strerror(errno));
     if (base->fence == NULL || lies_in(base->fence, real))
         return true;
+    input_supply_miss();
     complain(r, base->path, "to use it all the same, add --set extends=FILE",
              "the base `%.200s` must lie in the scenario's git checkout or, without one, below "
              "the scenario's folder or the working folder",

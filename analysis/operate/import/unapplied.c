@@ -7,6 +7,7 @@
 #include "analysis/operate/import/folder.h"
 #include "analysis/operate/import/tree.h"
 #include "analysis/operate/import/unread.h"
+#include "scenarios/language/read/input_supply.h"
 #include "scenarios/language/text/ascii.h"
 
 #define PATCHES_MAX 256u /* of one key; more are not examined */
@@ -41,7 +42,7 @@ static const struct import_file *input_at(const struct cluster *c, const char *p
 static const struct import_file *open_beside(struct cluster *c, const struct import_file *file,
                                              const char *name)
 {
-    const char *path = path_beside(c, file, name);
+    const char *path = input_supply(file->name, path_beside(c, file, name));
     struct stat status;
     const bool exists = stat(path, &status) == 0 && S_ISREG(status.st_mode) && status.st_size > 0;
     if (!exists || input_at(c, path) != NULL || unread_is_ignored(c, name))

@@ -2,14 +2,14 @@
 
 #include <errno.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "analysis/base/array.h"
 #include "analysis/base/file_names.h"
 #include "analysis/run/suite_files.h"
 #include "analysis/runner/bases.h"
-#include "analysis/search/against/revision.h"
+#include "analysis/search/against/partners.h"
+#include "scenarios/language/read/input_supply.h"
 
 static const char *file_name_of(const char *path)
 {
@@ -53,121 +53,199 @@ static bool list_tests(struct arena *arena, const struct load_request *load, con
     return true;
 }
 
-/* A pipe would block. */
-static bool is_regular(const char *path)
-{
-    struct stat status;
-    return stat(path, &status) == 0 && S_ISREG(status.st_mode);
-}
+/* ---- The old files --------------------------------------------------------------------------- */
 
-/* The only new test that has the file's name; or NULL. */
-static struct test_versions *moved_test(const struct earlier_suite *suite, const char *path)
-{
-    struct test_versions *found = NULL;
-    for (struct test_versions *t = suite->tests; t < suite->tests + suite->count; t++) {
-        if (t->files[SIDE_OLD] != NULL || strcmp(file_name_of(t->name), file_name_of(path)) != 0)
-            continue;
-        if (found != NULL)
-            return NULL;
-        found = t;
-    }
-    return found;
-}
+struct search {
+    struct arena *arena;
+    struct earlier_suite *suite;
+    const char *new, *folder; /* as the user names it; and that, or the folder of that file */
+    const char *root;         /* the old file or folder */
+    struct partner_files sides[SIDE_COUNT];
+    size_t old_test_count; /* the first old files are the tests of the old suite */
+};
 
-static bool has_test(const struct earlier_suite *suite, const char *name)
+static void add_old(struct search *s, const char *path, const char *name)
 {
-    for (size_t i = 0; i < suite->count; i++)
-        if (strcmp(suite->tests[i].name, name) == 0)
-            return true;
-    return false;
-}
-
-static size_t count_namesakes(const struct suite_files *files, const char *path)
-{
-    size_t count = 0;
-    for (size_t i = 0; i < files->count; i++)
-        count += strcmp(file_name_of(files->paths[i]), file_name_of(path)) == 0;
-    return count;
-}
-
-static void match_names(struct arena *arena, const char *folder, struct earlier_suite *suite)
-{
-    for (struct test_versions *t = suite->tests; t < suite->tests + suite->count; t++) {
-        const char *old = arena_format(arena, "%s/%s", folder, t->name);
-        t->files[SIDE_OLD] = is_regular(old) ? old : NULL;
-    }
-}
-
-/* Each old test that is left has moved, or was removed. */
-static void match_others(struct arena *arena, const char *root, const struct suite_files *old,
-                         struct earlier_suite *suite)
-{
-    struct suite_files left = {0};
+    struct partner_files *old = &s->sides[SIDE_OLD];
     for (size_t i = 0; i < old->count; i++)
-        if (!file_name_is_folder(root) || !has_test(suite, name_below(root, old->paths[i])))
-            ARRAY_APPEND(arena, left.paths, left.count, old->paths[i]);
-    for (size_t i = 0; i < left.count; i++) {
-        const char *path = left.paths[i];
-        struct test_versions *moved = moved_test(suite, path);
-        if (moved != NULL && count_namesakes(&left, path) == 1)
-            moved->files[SIDE_OLD] = path;
-        else
-            ARRAY_APPEND(arena, suite->removed, suite->removed_count, name_below(root, path));
-    }
+        if (strcmp(old->all[i].path, path) == 0)
+            return;
+    ARRAY_APPEND(s->arena, old->all, old->count, (struct partner_file){path, .name = name});
 }
 
-static bool match(struct arena *arena, const char *new, const char *root,
-                  struct earlier_suite *suite, struct failure *failure)
+/* For one new file, the tests that still lie beside it are not its earlier versions. */
+static bool add_old_tests(struct search *s, struct failure *failure)
 {
-    struct suite_files old = {0};
-    root = without_last_slashes(arena, root);
-    if (file_name_is_folder(root))
-        match_names(arena, root, suite);
-    if (!file_name_is_folder(new))
-        return true;
-    if (!list_tests(arena, &(struct load_request){0}, root, &old, failure)) {
-        if (suite->copy == NULL || !failure->user)
-            return false;
-        failure_clear(failure); /* the revision has no test there yet */
-        old.count = 0;
+    struct suite_files old;
+    const bool is_suite = file_name_is_folder(s->new);
+    if (!list_tests(s->arena, &(struct load_request){0}, s->root, &old, failure))
+        return false;
+    for (size_t i = 0; i < old.count; i++) {
+        const char *name = name_below(s->root, old.paths[i]);
+        if (is_suite || access(arena_format(s->arena, "%s/%s", s->folder, name), F_OK) != 0)
+            add_old(s, old.paths[i], name);
     }
-    match_others(arena, root, &old, suite);
+    s->old_test_count = is_suite ? s->sides[SIDE_OLD].count : 0;
     return true;
+}
+
+/* Such a file counts even if it was only a base. Returns whether each test has one. */
+static bool add_same_paths(struct search *s)
+{
+    struct old_files *files = &s->suite->files;
+    bool has_all = true;
+    for (struct test_versions *t = s->suite->tests; t < s->suite->tests + s->suite->count; t++) {
+        const char *path = arena_format(s->arena, "%s/%s", s->root, t->name);
+        old_files_forget_misses(files);
+        (void) input_supply(path, path);
+        t->loss = old_files_lacking_submodule(files, s->arena);
+        if (partners_can_read(path))
+            add_old(s, path, t->name);
+        else
+            has_all = false;
+    }
+    return has_all;
+}
+
+/* A test can have come from anywhere in the repository. */
+static void add_deleted(struct search *s)
+{
+    struct old_files *files = &s->suite->files;
+    struct git_lines deleted, yaml = {0};
+    if (!revision_list_deleted(&files->copy.git, &files->revision, &deleted))
+        return;
+    for (size_t i = 0; i < deleted.count; i++)
+        if (file_name_is_yaml(deleted.all[i]))
+            ARRAY_APPEND(s->arena, yaml.all, yaml.count, deleted.all[i]);
+    copy_fetch_all(&files->copy, yaml);
+    for (size_t i = 0; i < yaml.count; i++)
+        add_old(s, arena_format(s->arena, "%s/%s", files->copy.top, yaml.all[i]), NULL);
+}
+
+/* Returns whether any test has an old version. */
+static bool match(struct search *s)
+{
+    struct earlier_suite *suite = s->suite;
+    bool has_any = false;
+    partners_match(s->sides[SIDE_OLD], s->sides[SIDE_NEW]);
+    for (size_t i = 0; i < suite->count; i++) {
+        struct test_versions *t = &suite->tests[i];
+        const struct partner_file *old = s->sides[SIDE_NEW].all[i].partner;
+        if (old == NULL)
+            continue;
+        has_any = true;
+        t->files[SIDE_OLD] = old->path;
+        t->loss = NULL;
+        if (strcmp(file_name_of(old->path), file_name_of(t->name)) != 0)
+            t->renamed_from = file_name_of(old->path);
+    }
+    for (size_t i = 0; i < s->old_test_count; i++)
+        if (s->sides[SIDE_OLD].all[i].partner == NULL)
+            ARRAY_APPEND(s->arena, suite->removed, suite->removed_count,
+                         s->sides[SIDE_OLD].all[i].name);
+    return has_any;
+}
+
+/* ---- A folder or a revision ------------------------------------------------------------------ */
+
+/* Without git, or outside a repository, no name is a revision. */
+static bool is_revision(struct git git, const char *folder, const char *name)
+{
+    struct failure ignored = {0};
+    git.failure = &ignored;
+    const bool is_known = git_commit_of(&git, folder, name) != NULL;
+    failure_clear(&ignored);
+    return is_known;
+}
+
+static bool search_folder(struct search *s, const char *against, struct failure *failure)
+{
+    const struct earlier_suite *suite = s->suite;
+    const bool is_suite = file_name_is_folder(s->new);
+    s->root = without_last_slashes(s->arena, against);
+    earlier_allow_bases(s->arena, s->new, against);
+    if (is_suite && !add_old_tests(s, failure))
+        return false;
+    if (!add_same_paths(s) && !is_suite && !add_old_tests(s, failure))
+        return false;
+    /* One file may be new, if the folder has the old versions of those beside it. */
+    const bool may_be_new = !is_suite && s->sides[SIDE_OLD].count == 0;
+    if (!match(s) && !may_be_new)
+        return failure_set_user(failure, "%s has no old version of any test in %s", s->root,
+                                s->new);
+    for (const struct test_versions *t = suite->tests; t < suite->tests + suite->count; t++)
+        if (t->files[SIDE_OLD] != NULL)
+            earlier_allow_bases(s->arena, t->files[SIDE_NEW], t->files[SIDE_OLD]);
+    return true;
+}
+
+/* The revision may have no test in that folder yet. */
+static void add_tests_of_revision(struct search *s, struct failure *failure)
+{
+    struct failure own = {0};
+    if (file_name_is_folder(s->root) && !add_old_tests(s, &own) && !own.user)
+        failure_set(failure, "%s", failure_text(&own));
+    failure_clear(&own);
+}
+
+static bool search_revision(struct search *s, struct git git, const char *against,
+                            struct failure *failure)
+{
+    struct old_files *files = &s->suite->files;
+    if (!revision_find(&git, s->folder, against, &files->revision))
+        return false;
+    s->suite->is_first_commit = files->revision.commit == NULL;
+    if (s->suite->is_first_commit)
+        return true;
+    if (!copy_open(&files->copy, git, &files->revision))
+        return false;
+    s->root = without_last_slashes(
+        s->arena, arena_format(s->arena, "%s/%s", files->copy.top, files->revision.folder));
+    if (file_name_is_folder(s->new)) {
+        copy_fetch_yaml(&files->copy, files->revision.folder);
+        add_tests_of_revision(s, failure);
+    }
+    if (!add_same_paths(s))
+        add_deleted(s);
+    (void) match(s);
+    return !failure->set;
 }
 
 bool earlier_find(struct arena *arena, const struct load_request *load, const char *against,
                   const char *scratch, struct earlier_suite *suite, struct failure *failure)
 {
-    const char *new = load->path;
+    struct search s = {arena, suite, .new = load->path};
+    struct partner_files *new = &s.sides[SIDE_NEW];
     struct suite_files files;
-    struct revision_copy copy;
     *suite = (struct earlier_suite){0};
-    if (access(new, F_OK) != 0)
-        return failure_set_user(failure, "%s: %s", new, strerror(errno));
+    old_files_open(&suite->files);
+    if (access(s.new, F_OK) != 0)
+        return failure_set_user(failure, "%s: %s", s.new, strerror(errno));
     if (file_name_is_yaml(against) && access(against, F_OK) != 0)
         return failure_set_user(failure, "%s: %s", against, strerror(errno));
-    if (!list_tests(arena, load, new, &files, failure))
+    if (!list_tests(arena, load, s.new, &files, failure))
         return false;
     for (size_t i = 0; i < files.count; i++) {
-        const struct test_versions test
-            = {name_below(new, files.paths[i]), {[SIDE_NEW] = files.paths[i]}};
-        ARRAY_APPEND(arena, suite->tests, suite->count, test);
+        const struct partner_file file = {files.paths[i], .name = name_below(s.new, files.paths[i])};
+        ARRAY_APPEND(arena, new->all, new->count, file);
+        ARRAY_APPEND(arena, suite->tests, suite->count,
+                     (struct test_versions){file.name, .files[SIDE_NEW] = file.path});
     }
-    const char *folder
-        = file_name_is_folder(new) ? new : arena_format(arena, "%s.", bases_folder_of(arena, new));
-    if (access(against, F_OK) == 0) {
-        earlier_allow_bases(arena, new, against);
-        if (!match(arena, new, against, suite, failure))
-            return false;
-        for (const struct test_versions *t = suite->tests; t < suite->tests + suite->count; t++)
-            if (t->files[SIDE_OLD] != NULL)
-                earlier_allow_bases(arena, t->files[SIDE_NEW], t->files[SIDE_OLD]);
-        return true;
-    }
-    if (!revision_copy(arena, folder, against, scratch, &copy, failure))
-        return false;
-    suite->copy = copy.top;
-    suite->is_first_commit = copy.top == NULL;
-    return copy.top == NULL || !file_name_is_folder(copy.folder)
-           || match(arena, new, copy.folder, suite, failure);
+    s.folder = file_name_is_folder(s.new)
+                   ? s.new
+                   : arena_format(arena, "%s.", bases_folder_of(arena, s.new));
+    const struct git git = {&suite->files.arena, scratch, .failure = failure};
+    if (access(against, F_OK) != 0)
+        return search_revision(&s, git, against, failure);
+    if (is_revision(git, s.folder, against))
+        return failure_set_user(failure,
+                                "`%s` is both a path and a git revision; write `./%s` for the "
+                                "path, or `%s^0` for the revision",
+                                against, against, against);
+    return search_folder(&s, against, failure);
+}
+
+void earlier_close(struct earlier_suite *suite)
+{
+    old_files_close(&suite->files);
 }

@@ -32,6 +32,7 @@ static const struct {
 } old_versions[OLD_VERSIONS] = {
     [OLD_DIFFERS] = {"compared", ""},
     [OLD_UNCHANGED] = {"unchanged", " (unchanged)"},
+    [OLD_OTHER_FAULTS] = {"other_faults", " (other faults)"},
     [OLD_MISSING] = {"missing", " (new)"},
     [OLD_INVALID] = {"invalid", " (not compared)"},
 };
@@ -140,13 +141,14 @@ void outcomes_judge(struct suite_outcomes *s, struct test_outcome *test,
         test->junit = junit_of(s->arena, test, groups, r, cases);
 }
 
-void outcomes_refuse(struct suite_outcomes *s, struct test_outcome *test)
+void outcomes_refuse(struct suite_outcomes *s, struct test_outcome *test, const char *reason)
 {
     const struct outcome_row row = {test->versions.name, .result = TEST_WRONG};
     struct junit cases = {.arena = s->arena};
     test->result = TEST_WRONG;
+    test->failure = reason;
     ARRAY_APPEND(s->arena, test->rows, test->row_count, row);
-    junit_add(&cases, (struct junit_case){.name = row.label, .failure = "the scenario has errors"});
+    junit_add(&cases, (struct junit_case){.name = row.label, .failure = reason});
     test->junit = junit_of(s->arena, test, NULL, NULL, &cases);
 }
 
@@ -194,6 +196,22 @@ static const char *counts_of(const struct suite_outcomes *s)
     return arena_format(s->arena, "%s (exit status %d)", words, (int) status_of(s));
 }
 
+static void add_notes(struct check_list *list, const struct test_outcome *t)
+{
+    const char *name = t->versions.name, *before = t->versions.renamed_from;
+    if (before != NULL)
+        check_list_add_text(list, MARK_NOTE,
+                            arena_format(list->arena, "Renamed: %s was %s", name, before));
+    if (t->has_new_faults)
+        check_list_add_text(
+            list, MARK_NOTE,
+            arena_format(list->arena, "The old settings of %s ran with its new faults.", name));
+    if (t->old_error != NULL)
+        check_list_add_text(
+            list, MARK_NOTE,
+            arena_format(list->arena, "The old version of %s is invalid: %s", name, t->old_error));
+}
+
 /* The reasons of the failures, and what was not compared. */
 static struct check_list remarks_of(const struct suite_outcomes *s)
 {
@@ -204,10 +222,7 @@ static struct check_list remarks_of(const struct suite_outcomes *s)
         check_list_add_text(&list, MARK_NOTE,
                             "This is the first commit, so the tests were only run.");
     for (const struct test_outcome *t = s->tests; t < s->tests + s->count; t++)
-        if (t->old == OLD_INVALID)
-            check_list_add_text(&list, MARK_NOTE,
-                                arena_format(s->arena, "The old version of %s is invalid: %s",
-                                             t->versions.name, t->old_error));
+        add_notes(&list, t);
     for (size_t i = 0; i < s->earlier.removed_count; i++)
         check_list_add_text(&list, MARK_NOTE,
                             arena_format(s->arena, "Removed: %s", s->earlier.removed[i]));
@@ -250,8 +265,9 @@ static struct grid table_of(const struct suite_outcomes *s)
             grid_add(&g, "%s", row->has_metric ? change_of_row(f).text : "");
             const bool is_other = has_values && row->result == TEST_WORSE
                                   && !(row->has_metric && f->shift == SHIFT_WORSE);
+            const char *remark = t->result == TEST_WRONG ? "" : old_versions[t->old].remark;
             grid_add(&g, "%s%s", results[row->result].mark,
-                     is_other ? " in another metric" : old_versions[t->old].remark);
+                     is_other ? " in another metric" : remark);
         }
     return g;
 }
@@ -354,6 +370,7 @@ static void write_json(const struct suite_outcomes *s, FILE *out)
         json_text(&j, "failure", t->failure);
         json_unsigned(&j, "runs", t->runs);
         json_text(&j, "old", t->result == TEST_WRONG ? NULL : old_versions[t->old].key);
+        json_text(&j, "renamed_from", t->versions.renamed_from);
         json_text(&j, "old_error", t->old_error);
         put_comparison(&j, t->comparison);
         json_end(&j, '}');

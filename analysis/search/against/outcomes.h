@@ -7,7 +7,14 @@
 #include "analysis/search/against/earlier.h"
 
 /* With all but the first, the test is only run. */
-enum old_version { OLD_DIFFERS, OLD_UNCHANGED, OLD_MISSING, OLD_INVALID, OLD_VERSIONS };
+enum old_version {
+    OLD_DIFFERS,
+    OLD_UNCHANGED,
+    OLD_OTHER_FAULTS, /* or another duration, but the same settings */
+    OLD_INVALID,
+    OLD_MISSING,
+    OLD_VERSIONS
+};
 
 /* From the best to the worst. */
 enum test_result { TEST_PASSED, TEST_UNDECIDED, TEST_FAILED, TEST_WORSE, TEST_WRONG, TEST_RESULTS };
@@ -23,7 +30,8 @@ struct outcome_row { /* of a variant */
 struct test_outcome {
     struct test_versions versions;
     enum old_version old;
-    const char *old_error; /* with OLD_INVALID: the first one */
+    const char *old_error; /* the first one of an invalid old file or variant; or NULL */
+    bool has_new_faults;   /* the old settings ran with the faults of the new test */
     enum test_result result;
     struct outcome_row *rows;
     size_t row_count;
@@ -52,7 +60,7 @@ void outcomes_judge(struct suite_outcomes *s, struct test_outcome *test,
                     const struct run_groups *groups, const struct regression *r,
                     const struct junit *cases);
 /* The same for a test with errors, which standard error has shown. */
-void outcomes_refuse(struct suite_outcomes *s, struct test_outcome *test);
+void outcomes_refuse(struct suite_outcomes *s, struct test_outcome *test, const char *reason);
 
 /* Writes the JUnit file, prints the result, and returns the exit status. */
 enum exit_status outcomes_write(const struct suite_outcomes *s);

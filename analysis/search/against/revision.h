@@ -1,20 +1,25 @@
-/* Copies the files of a git revision into a folder, by calling `git`. The checkout, its index and
- * its list of worktrees stay as they are. */
+/* Asks git about a revision, and about the checkout that is compared with it. */
 #ifndef CONCLAVE_SEARCH_AGAINST_REVISION_H
 #define CONCLAVE_SEARCH_AGAINST_REVISION_H
 
-#include "analysis/base/failure.h"
-#include "scenarios/language/text/arena.h"
+#include "analysis/search/against/git.h"
 
-struct revision_copy {
-    const char *top;    /* of the repository's files; NULL: the parent of a first commit */
-    const char *folder; /* the copy of the given folder, which the revision may lack */
+struct revision {
+    const char *checkout; /* the real path of its top folder */
+    const char *folder;   /* the given one, from there: "" or "tests/" */
+    const char *commit;   /* NULL: the parent of a first commit */
 };
 
-/* `folder` selects the repository. `revision` is any text. The copy goes below `scratch`, an
- * absolute path that the caller removes. It includes each submodule that is checked out, and has
- * the commit. False: *failure says why; an unknown revision is a user error. */
-bool revision_copy(struct arena *arena, const char *folder, const char *revision,
-                   const char *scratch, struct revision_copy *copy, struct failure *failure);
+/* `folder` selects the repository. `name` is any text. False: g->failure says why; an unknown
+ * revision is a user error. */
+bool revision_find(struct git *g, const char *folder, const char *name, struct revision *revision);
+
+/* The files of the revision that the checkout has lost, from its top. False with g->failure. */
+bool revision_list_deleted(struct git *g, const struct revision *revision, struct git_lines *paths);
+
+/* What a commit of the checkout would lack to read this file or folder: the path itself, the target
+ * of a link, a file in the folder, or a clone that is no submodule. NULL if git tracks it all. */
+const char *revision_find_untracked(struct git *g, const struct revision *revision,
+                                    const char *path);
 
 #endif

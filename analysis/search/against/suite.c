@@ -8,13 +8,11 @@
 #include "analysis/base/leftovers.h"
 #include "analysis/base/shell.h"
 #include "analysis/base/text.h"
-#include "analysis/run/seeds.h"
+#include "analysis/search/against/old_version.h"
 #include "analysis/search/against/outcomes.h"
 #include "analysis/search/against/pair.h"
 #include "analysis/verdict/test_cases.h"
-#include "scenarios/language/read/extends.h"
 #include "scenarios/language/read/runs.h"
-#include "scenarios/language/read/variants.h"
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/yaml_path.h"
 
@@ -23,102 +21,9 @@ struct trial {
     struct suite_outcomes *suite;
     struct test_outcome outcome;
     struct pair pair;
+    struct failure *failure; /* of the suite */
     struct arena arena;
 };
-
-/* ---- The old version ------------------------------------------------------------------------- */
-
-/* The copy of a revision is gone when the user reads this. */
-static const char *first_error(const struct suite_outcomes *s, const struct diagnostics *wrong)
-{
-    if (wrong->count == 0)
-        return "it cannot be read";
-    const struct diagnostic *d = &wrong->items[0];
-    const char *line = d->line > 0 ? arena_format(s->arena, ":%u", d->line) : "";
-    char *text = arena_format(s->arena, "%s%s: %s", d->file, line, d->message);
-    if (s->earlier.copy == NULL)
-        return text;
-    const char *top = arena_format(s->arena, "%s/", s->earlier.copy);
-    for (char *at = text; (at = strstr(at, top)) != NULL;)
-        memmove(at, at + strlen(top), strlen(at + strlen(top)) + 1);
-    return text;
-}
-
-static bool has_variant(const struct document *document, const char *name)
-{
-    for (unsigned i = 0; i < document_variant_count(document); i++)
-        if (strcmp(document_variant_name(document, i), name) == 0)
-            return true;
-    return false;
-}
-
-static void note_removed_variants(struct trial *t, const struct document *old)
-{
-    struct earlier_suite *earlier = &t->suite->earlier;
-    for (unsigned i = 0; i < document_variant_count(old); i++) {
-        const char *name = document_variant_name(old, i);
-        if (!has_variant(t->pair.sides[SIDE_NEW].loaded.document, name))
-            ARRAY_APPEND(t->suite->arena, earlier->removed, earlier->removed_count,
-                         arena_format(t->suite->arena, "%s [%s]", t->outcome.versions.name, name));
-    }
-}
-
-static bool differ(struct arena *arena, const struct scenario *old, const struct scenario *new)
-{
-    struct regression_variant v = {0};
-    regression_list_changes(arena, old, new, &v);
-    return v.change_count > 0 || strcmp(old->inputs, new->inputs) != 0;
-}
-
-/* Selects the base and those variants of the old file that the new one has, too. */
-static enum old_version match_variants(struct trial *t, const struct loaded *loaded,
-                                       struct diagnostics *wrong)
-{
-    struct plan_request *wanted = &t->pair.sides[SIDE_OLD].request.plan;
-    const struct plan *new = &t->pair.sides[SIDE_NEW].plan;
-    const char **names = arena_array(&t->arena, new->variant_count + 1, sizeof *names);
-    enum old_version version = OLD_MISSING;
-    wanted->variants = (struct text_list){.texts = names};
-    for (unsigned v = 0; v < new->variant_count; v++) {
-        const char *name = *new->names[v] != '\0' ? new->names[v] : NULL;
-        enum exit_status status;
-        if (name != NULL ? !has_variant(loaded->document, name)
-                         : seeds_need_variant(&wanted->load, loaded))
-            continue;
-        struct scenario *old
-            = load_scenario_into(&wanted->load, loaded, name, NULL, 0, wrong, &status);
-        if (old == NULL)
-            return OLD_INVALID;
-        const bool is_changed = differ(&t->arena, old, new->scenarios[v]);
-        scenario_free(old);
-        if (is_changed)
-            version = OLD_DIFFERS;
-        else if (version == OLD_MISSING)
-            version = OLD_UNCHANGED;
-        names[wanted->variants.count++] = name;
-    }
-    const bool has_added = wanted->variants.count < new->variant_count;
-    return version == OLD_UNCHANGED && has_added ? OLD_DIFFERS : version;
-}
-
-static void examine_old(struct trial *t)
-{
-    const char *path = t->outcome.versions.files[SIDE_OLD];
-    struct diagnostics wrong = {0};
-    struct loaded loaded = {0};
-    if (path == NULL) {
-        t->outcome.old = OLD_MISSING;
-    } else if (load_document_into(path, &loaded, &wrong) != EXIT_WELL) {
-        t->outcome.old = OLD_INVALID;
-    } else {
-        note_removed_variants(t, loaded.document);
-        t->outcome.old = match_variants(t, &loaded, &wrong);
-    }
-    if (t->outcome.old == OLD_INVALID)
-        t->outcome.old_error = first_error(t->suite, &wrong);
-    diagnostics_clear(&wrong);
-    load_free(&loaded);
-}
 
 /* ---- Seeds ----------------------------------------------------------------------------------- */
 
@@ -274,16 +179,23 @@ static bool judge_new(struct trial *t, struct failure *failure)
 /* A status other than EXIT_WELL ends the suite. */
 static enum exit_status try_test(struct trial *t)
 {
-    struct failure failure = {0};
     enum exit_status status = pair_load(&t->pair, SIDE_NEW);
     if (status == EXIT_USAGE) {
-        outcomes_refuse(t->suite, &t->outcome);
+        outcomes_refuse(t->suite, &t->outcome, "the scenario has errors");
         return EXIT_WELL;
     }
-    if (status == EXIT_WELL)
-        examine_old(t);
+    if (status != EXIT_WELL)
+        return status;
+    const char *loss = old_version_examine(t->suite, &t->pair, &t->outcome);
+    if (t->failure->set)
+        return cli_fail_with(t->failure);
+    if (loss != NULL) {
+        (void) cli_fail(EXIT_USAGE, "%s: %s", t->outcome.versions.files[SIDE_NEW], loss);
+        outcomes_refuse(t->suite, &t->outcome, loss);
+        return EXIT_WELL;
+    }
     const bool is_compared = t->outcome.old == OLD_DIFFERS;
-    if (status == EXIT_WELL && is_compared)
+    if (is_compared)
         status = pair_load(&t->pair, SIDE_OLD);
     if (status != EXIT_WELL)
         return status;
@@ -292,16 +204,17 @@ static enum exit_status try_test(struct trial *t)
     status = pair_run(&t->pair);
     if (status != EXIT_WELL)
         return status;
-    const bool good = is_compared ? judge_both(t, &failure) : judge_new(t, &failure);
-    return good ? EXIT_WELL : cli_fail_with(&failure);
+    const bool good = is_compared ? judge_both(t, t->failure) : judge_new(t, t->failure);
+    return good ? EXIT_WELL : cli_fail_with(t->failure);
 }
 
 static enum exit_status try_all(struct suite_outcomes *s, const struct sweep_request *sweep,
-                                struct regression_request request, const char *folder)
+                                struct regression_request request, const char *folder,
+                                struct failure *failure)
 {
     enum exit_status status = EXIT_WELL;
     for (size_t i = 0; status == EXIT_WELL && i < s->earlier.count; i++) {
-        struct trial t = {s, .outcome.versions = s->earlier.tests[i]};
+        struct trial t = {s, .outcome.versions = s->earlier.tests[i], .failure = failure};
         text_distrust(t.outcome.versions.name);
         memcpy(request.files, t.outcome.versions.files, sizeof request.files);
         pair_open(&t.pair, sweep, &request, folder);
@@ -329,7 +242,8 @@ enum exit_status against_suite(const struct sweep_request *sweep, struct regress
                           && earlier_find(&arena, &sweep->plan.load, request.files[SIDE_OLD],
                                           copies, &s.earlier, &failure);
     enum exit_status status
-        = is_found ? try_all(&s, sweep, request, runs) : cli_fail_with(&failure);
+        = is_found ? try_all(&s, sweep, request, runs, &failure) : cli_fail_with(&failure);
+    earlier_close(&s.earlier);
     if (runs != NULL)
         leftovers_remove_folder(runs);
     if (copies != NULL)

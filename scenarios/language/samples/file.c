@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "scenarios/language/read/input_cache.h"
+#include "scenarios/language/read/input_supply.h"
 #include "scenarios/language/read/inputs.h"
 #include "scenarios/language/samples/samples.h"
 #include "scenarios/language/text/arena_failure.h"
@@ -136,12 +137,23 @@ static bool exists_beside(struct reader *r, const char *owner, const char *path)
     return true;
 }
 
+/* The cache keeps this off the path of most scenarios of a search. */
+static void supply_beside(struct reader *r, const char *owner, const char *path)
+{
+    const char *folder = folder_of(r, owner), *key = key_of(r, folder, path);
+    const bool is_needed = key != NULL && input_cache_find(key) == NULL;
+    const char *joined = is_needed ? arena_format(r->arena, "%s/%s", folder, path) : NULL;
+    if (joined != NULL)
+        (void) input_supply(owner, joined);
+}
+
 /* The file in whose folder the path lies. Whoever types a path behind `--set` can also mean the
  * current folder, above all for a shipped scenario. */
 static const char *owner_of(struct reader *r, const struct yaml *at, const char *path)
 {
     static const char here[] = "./";
     const char *owner = input_owner(r, at, path);
+    supply_beside(r, owner, path);
     const bool is_typed = yaml_is_from_set(at) && !r->is_stored;
     return is_typed && !exists_beside(r, owner, path) && exists_beside(r, here, path) ? here
                                                                                       : owner;
@@ -197,6 +209,7 @@ const struct input_place *find_input(struct reader *r, const struct yaml *at, co
     struct file_request request = {folder, path, .why = "out of memory"};
     const struct input_place *loaded = input_cache_get(r->arena, key, load_file, &request);
     if (loaded == NULL) {
+        input_supply_miss();
         const bool is_elsewhere = strcmp(folder, ".") != 0 && !exists_beside(r, owner, path);
         complain(r, at,
                  is_elsewhere

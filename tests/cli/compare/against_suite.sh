@@ -75,7 +75,7 @@ suite 0 'passed/compared passed/compared' tests --against HEAD && is 'files[0].r
 git checkout -q base.yaml
 test_file broken.yaml 'network: {los: 1%}' && commit
 suite 2 'wrong/ passed/unchanged passed/unchanged' tests --against HEAD^
-test_file broken.yaml && test_file added.yaml && rm 'tests/with loss.yaml'
+test_file broken.yaml && sed s/crash:/isolate:/ tests/crash.yaml >tests/added.yaml && rm 'tests/with loss.yaml'
 suite 0 'passed/missing passed/invalid passed/unchanged' tests --against HEAD && is removed '["with loss.yaml"]'
 holds "j ->> '\$.files[1].old_error' LIKE 'service/tests/broken.yaml:4: %'"
 rm tests/added.yaml tests/broken.yaml
@@ -113,7 +113,7 @@ ends_with 1 compare "$work/unsafe.yaml" --against "$work/dead.yaml" --runs 20 &&
 # ---- A comparison has the seeds of `run`, and looks for rare failures only if a goal needs it ----
 printf '%s\n' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 600ms' >"$work/idle.yaml"
 mkdir "$work/idle" && cp "$work/idle.yaml" "$work/idle"
-idle() { suite "$1" "$2/compared" "$work/idle.yaml" --against "$work/idle" --set duration=2s --metric safety_violations "${@:3}"; }
+idle() { suite "$1" "$2/compared" "$work/idle.yaml" --against "$work/idle" --set network.loss=0% --metric safety_violations "${@:3}"; }
 suite 0 'passed/unchanged' "$work/idle.yaml" --against "$work/idle" --set scenario=renamed
 suite 0 'passed/compared' "$work/idle.yaml" --against "$work/idle" --set 'workload={}' --metric elections
 idle 0 passed && is 'files[0].runs' 256
@@ -122,7 +122,7 @@ if is_large_sample; then idle 0 passed --set runs=65540 && is 'files[0].runs' 65
 idle 1 failed --set seed=70000 --set 'expect=[sometimes: elections > 99]' && says '--seeds 70000..'
 # A file can leave its algorithm to the variants.
 printf '%s\n' 'cluster: {nodes: 3}' 'duration: 2s' 'variants: [{name: raft, set: {algorithm: raft}}]' | tee "$work/idle/idle.yaml" >"$work/idle.yaml"
-idle 0 passed --set network.loss=0%
+idle 0 passed
 
 # ---- With --strict, only the warnings of the new file count ----
 test_file crash.yaml 'network: {keep_alive: 5s}' && commit

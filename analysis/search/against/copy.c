@@ -1,0 +1,339 @@
+#define _XOPEN_SOURCE 700 /* realpath() */
+
+#include "analysis/search/against/copy.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "analysis/base/array.h"
+#include "analysis/base/file_names.h"
+#include "analysis/base/memory.h"
+#include "analysis/runner/bases.h"
+#include "scenarios/language/text/ascii.h"
+
+#define LINK_MODE "120000 "
+#define SUBMODULE_MODE "160000 "
+#define LINKS_MAX 40u      /* on one path, as in Linux */
+#define PATHS_PER_CALL 200u /* so that the command line stays short */
+
+struct entry {
+    const char *path;   /* from the top of its repository */
+    const char *record; /* "MODE OBJECT STAGE\tPATH" */
+    bool is_copied;
+    bool is_entered;           /* a link was followed, or a submodule was looked for */
+    struct repository *module; /* of a submodule whose commit is there */
+};
+
+/* The top one, or a submodule. */
+struct repository {
+    const char *checkout; /* git runs there */
+    const char *place;    /* from the top of the copy: "" or "settings/" */
+    const char *index;    /* our own, with the files of the commit */
+    bool has_other_attributes;
+    struct entry *entries; /* sorted by path */
+    size_t count;
+};
+
+struct wish {
+    bool only_yaml;
+    unsigned links; /* that were followed so far */
+};
+
+static void fetch(struct revision_copy *c, const char *path, struct wish wish);
+
+/* ---- Repositories ---------------------------------------------------------------------------- */
+
+static struct repository *open_repository(struct revision_copy *c, const char *checkout,
+                                          const char *commit, const char *place)
+{
+    struct git *g = &c->git, own = *g;
+    struct repository *r = arena_take(g->arena, sizeof *r);
+    own.index = arena_format(g->arena, "%s/index-%u", g->scratch, c->repository_count++);
+    *r = (struct repository){checkout, place, .index = own.index};
+    if (!GIT(&own, checkout, "read-tree", commit)
+        || !GIT(&own, checkout, "ls-files", "--stage", "-z")) {
+        failure_set(g->failure, "git cannot list the files of %s: %s", commit, own.errors);
+        return NULL;
+    }
+    const struct git_lines lines = git_lines(&own);
+    r->entries = arena_array(g->arena, lines.count + 1, sizeof *r->entries);
+    for (size_t i = 0; i < lines.count; i++) {
+        const char *tab = strchr(lines.all[i], '\t');
+        if (tab != NULL)
+            r->entries[r->count++] = (struct entry){tab + 1, .record = lines.all[i]};
+    }
+    r->has_other_attributes
+        = !GIT(g, checkout, "diff-index", "--quiet", commit, "--", ":(glob)**/.gitattributes");
+    return r;
+}
+
+/* The first entry whose path is not less; or the end. */
+static struct entry *first_from(const struct repository *r, const char *path)
+{
+    size_t low = 0, high = r->count;
+    while (low < high) {
+        const size_t middle = low + (high - low) / 2;
+        if (strcmp(r->entries[middle].path, path) < 0)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return r->entries + low;
+}
+
+static struct entry *entry_at(const struct repository *r, const char *path)
+{
+    struct entry *e = first_from(r, path);
+    return e < r->entries + r->count && strcmp(e->path, path) == 0 ? e : NULL;
+}
+
+/* `folder` is "", or ends with a slash. */
+static bool lies_in(const struct repository *r, const struct entry *e, const char *folder)
+{
+    return e < r->entries + r->count && starts_with(e->path, folder);
+}
+
+/* ---- Files ----------------------------------------------------------------------------------- */
+
+static bool fail_at(struct revision_copy *c, const char *path)
+{
+    return failure_set(c->git.failure, "%s: %s", path, strerror(memory_check_error(errno)));
+}
+
+static bool make_folder(struct revision_copy *c, const char *path)
+{
+    const char *whole = arena_format(c->git.arena, "%s/%s", c->top, path);
+    return mkdir(whole, 0700) == 0 || errno == EEXIST || fail_at(c, whole);
+}
+
+/* Git takes the attributes from its work tree, and else from the index. The checkout is the better
+ * work tree while they agree, because a filter can be a script with a relative path. */
+static void check_out(struct revision_copy *c, const struct repository *r, struct entry **wanted,
+                      size_t count)
+{
+    struct git own = c->git;
+    own.index = r->index;
+    const char *target = arena_format(own.arena, "%s/%s", c->top, r->place);
+    const char *words[PATHS_PER_CALL + 5]
+        = {arena_format(own.arena, "--work-tree=%s",
+                        r->has_other_attributes ? target : r->checkout),
+           "checkout-index", arena_format(own.arena, "--prefix=%s", target), "--"};
+    for (size_t next = 0; next < count && !own.failure->set;) {
+        const char **paths = words + 4, **end = paths;
+        for (; next < count && end < paths + PATHS_PER_CALL; next++) {
+            if (!wanted[next]->is_copied)
+                *end++ = wanted[next]->path;
+            wanted[next]->is_copied = true;
+        }
+        *end = NULL;
+        if (end > paths && !git_call(&own, r->checkout, words))
+            failure_set(own.failure, "git cannot copy the old files: %s", own.errors);
+    }
+}
+
+/* ---- Links ----------------------------------------------------------------------------------- */
+
+/* The path from the top of `folder`; or NULL. */
+static const char *path_below(const char *folder, const char *path)
+{
+    const size_t length = strlen(folder);
+    if (!starts_with(path, folder) || (path[length] != '/' && path[length] != '\0'))
+        return NULL;
+    return path + length + (path[length] == '/');
+}
+
+const char *copy_path_below(const struct revision_copy *copy, const char *path)
+{
+    return path_below(copy->top, path);
+}
+
+const char *copy_translate(const struct revision_copy *copy, const char *path)
+{
+    char real[PATH_MAX];
+    if (*path != '/' || path_below(copy->top, path) != NULL)
+        return path;
+    const char *rest = path_below(copy->repository->checkout, path);
+    if (rest == NULL && realpath(path, real) != NULL)
+        rest = path_below(copy->repository->checkout, real);
+    return rest != NULL ? arena_format(copy->git.arena, "%s/%s", copy->top, rest) : path;
+}
+
+/* The target of a copied link, from the top; NULL if it lies outside. An absolute link into the
+ * checkout would lead to the new file, so it is bent into the copy. */
+static const char *target_of(struct revision_copy *c, const char *path)
+{
+    struct arena *arena = c->git.arena;
+    char written[PATH_MAX] = "";
+    const char *link = arena_format(arena, "%s/%s", c->top, path);
+    if (readlink(link, written, sizeof written - 1) <= 0)
+        return NULL;
+    if (*written != '/')
+        return arena_format(arena, "%s%s", bases_folder_of(arena, path), written);
+    const char *target = copy_translate(c, arena_format(arena, "%s", written));
+    if (strcmp(target, written) != 0 && (unlink(link) != 0 || symlink(target, link) != 0))
+        (void) fail_at(c, link);
+    return copy_path_below(c, target);
+}
+
+static void follow_link(struct revision_copy *c, const char *link, const char *rest,
+                        struct wish wish)
+{
+    const char *target = target_of(c, link);
+    if (target != NULL && ++wish.links <= LINKS_MAX)
+        fetch(c, arena_format(c->git.arena, "%s/%s", target, rest), wish);
+}
+
+/* ---- Submodules ------------------------------------------------------------------------------ */
+
+static bool has_commit(struct git *g, const char *folder, const char *commit)
+{
+    return access(arena_format(g->arena, "%s/.git", folder), F_OK) == 0
+           && git_commit_of(g, folder, commit) != NULL;
+}
+
+/* A submodule can have moved, so any of today's that has the commit will do. NULL: none has it. */
+static const char *find_submodule(struct git *g, const char *checkout, const char *path,
+                                  const char *commit)
+{
+    const char *folder = arena_format(g->arena, "%s/%s", checkout, path);
+    if (has_commit(g, folder, commit))
+        return folder;
+    if (!GIT(g, checkout, "ls-files", "--stage", "-z"))
+        return NULL;
+    const struct git_lines lines = git_lines(g);
+    for (size_t i = 0; i < lines.count; i++) {
+        const char *tab = strchr(lines.all[i], '\t');
+        if (!starts_with(lines.all[i], SUBMODULE_MODE) || tab == NULL)
+            continue;
+        folder = arena_format(g->arena, "%s/%s", checkout, tab + 1);
+        if (has_commit(g, folder, commit))
+            return folder;
+    }
+    return NULL;
+}
+
+/* NULL if the clone lacks its commit. */
+static struct repository *enter_submodule(struct revision_copy *c, const struct repository *r,
+                                          struct entry *e)
+{
+    if (e->is_entered)
+        return e->module;
+    e->is_entered = true;
+    struct arena *arena = c->git.arena;
+    const char *object = e->record + strlen(SUBMODULE_MODE);
+    const char *commit = arena_text(arena, object, strcspn(object, " "));
+    const char *checkout = find_submodule(&c->git, r->checkout, e->path, commit);
+    const char *place = arena_format(arena, "%s%s/", r->place, e->path);
+    if (checkout != NULL && make_folder(c, place))
+        e->module = open_repository(c, checkout, commit, place);
+    return e->module;
+}
+
+/* ---- Paths ----------------------------------------------------------------------------------- */
+
+static bool is_in_hidden_folder(const char *path)
+{
+    for (const char *slash; (slash = strchr(path, '/')) != NULL; path = slash + 1)
+        if (*path == '.')
+            return true;
+    return false;
+}
+
+static void fetch_folder(struct revision_copy *c, const struct repository *r, const char *folder,
+                         struct wish wish)
+{
+    struct entry **wanted = NULL, **further = NULL;
+    size_t count = 0, further_count = 0;
+    for (struct entry *e = first_from(r, folder); lies_in(r, e, folder); e++) {
+        const bool is_submodule = starts_with(e->record, SUBMODULE_MODE);
+        const bool fits = is_submodule || !wish.only_yaml || file_name_is_yaml(e->path);
+        if (!fits || is_in_hidden_folder(e->path + strlen(folder)))
+            continue;
+        if (!is_submodule)
+            ARRAY_APPEND(c->git.arena, wanted, count, e);
+        if (is_submodule || (starts_with(e->record, LINK_MODE) && !e->is_entered))
+            ARRAY_APPEND(c->git.arena, further, further_count, e);
+    }
+    check_out(c, r, wanted, count);
+    for (size_t i = 0; i < further_count; i++) {
+        further[i]->is_entered |= starts_with(further[i]->record, LINK_MODE); /* against cycles */
+        fetch(c, arena_format(c->git.arena, "%s%s", r->place, further[i]->path), wish);
+    }
+}
+
+/* Resolves one name after the other, as the file system will do. */
+static void fetch(struct revision_copy *c, const char *path, struct wish wish)
+{
+    struct arena *arena = c->git.arena;
+    const struct repository *r = c->repository;
+    const char *here = ""; /* a folder from the top, without links, and with its last slash */
+    while (*path != '\0' && !c->git.failure->set) {
+        const char *name = arena_text(arena, path, strcspn(path, "/"));
+        path += strlen(name) + strspn(path + strlen(name), "/");
+        if (*name == '\0' || strcmp(name, ".") == 0)
+            continue;
+        if (strcmp(name, "..") == 0) {
+            if (*here == '\0')
+                return;
+            const char *parent = bases_folder_of(arena, arena_text(arena, here, strlen(here) - 1));
+            fetch(c, arena_format(arena, "%s%s", parent, path), wish);
+            return;
+        }
+        const char *whole = arena_format(arena, "%s%s", here, name);
+        struct entry *e = entry_at(r, whole + strlen(r->place));
+        here = arena_format(arena, "%s/", whole);
+        if (e == NULL) {
+            const char *folder = here + strlen(r->place);
+            if (!lies_in(r, first_from(r, folder), folder) || !make_folder(c, here))
+                return;
+        } else if (!starts_with(e->record, SUBMODULE_MODE)) {
+            check_out(c, r, &e, 1);
+            if (starts_with(e->record, LINK_MODE))
+                follow_link(c, whole, path, wish);
+            return;
+        } else if ((r = enter_submodule(c, r, e)) == NULL) {
+            c->lacking_submodule = whole;
+            return;
+        }
+    }
+    if (!c->git.failure->set)
+        fetch_folder(c, r, here + strlen(r->place), wish);
+}
+
+void copy_fetch(struct revision_copy *copy, const char *path)
+{
+    fetch(copy, path, (struct wish){.only_yaml = false});
+}
+
+void copy_fetch_yaml(struct revision_copy *copy, const char *path)
+{
+    fetch(copy, path, (struct wish){.only_yaml = true});
+}
+
+void copy_fetch_all(struct revision_copy *copy, struct git_lines paths)
+{
+    struct entry **wanted = NULL;
+    size_t count = 0;
+    for (size_t i = 0; i < paths.count; i++) {
+        struct entry *e = entry_at(copy->repository, paths.all[i]);
+        if (e != NULL && !starts_with(e->record, SUBMODULE_MODE))
+            ARRAY_APPEND(copy->git.arena, wanted, count, e);
+    }
+    check_out(copy, copy->repository, wanted, count);
+    for (size_t i = 0; i < count; i++)
+        if (starts_with(wanted[i]->record, LINK_MODE))
+            copy_fetch_yaml(copy, wanted[i]->path);
+}
+
+bool copy_open(struct revision_copy *copy, struct git git, const struct revision *revision)
+{
+    *copy = (struct revision_copy){git, .top = arena_format(git.arena, "%s/revision", git.scratch)};
+    /* With this folder, the copy counts as a checkout of its own; see bases.h. */
+    if (make_folder(copy, "") && make_folder(copy, ".git"))
+        copy->repository = open_repository(copy, revision->checkout, revision->commit, "");
+    return copy->repository != NULL;
+}
