@@ -6,8 +6,8 @@
 #include "analysis/verdict/stored_warnings.h"
 #include "analysis/verdict/test_cases.h"
 
-/* The runs that are missing on either side could show a regression. test_cases_read() has already
- * added the case for the new side. */
+/* The runs that are missing on either side could show a regression. test_cases_add_groups() has
+ * already added the case for the new side. */
 static bool check_completeness(struct regression *r, struct junit *tests, struct failure *failure)
 {
     for (unsigned side = 0; side < SIDE_COUNT; side++)
@@ -23,7 +23,12 @@ static bool check_completeness(struct regression *r, struct junit *tests, struct
 bool against_judge(struct regression *r, struct junit *tests, struct failure *failure)
 {
     const struct check_rules rules = {.is_compared = true, .is_warned = r->request.is_warned};
-    if (!test_cases_read(r->databases[SIDE_NEW], &r->groups[SIDE_NEW], rules, tests, failure))
+    const struct checks checks = regression_checks(r, rules, tests->arena);
+    struct problem_sums *sums = arena_array(tests->arena, r->variant_count, sizeof *sums);
+    for (uint32_t i = 0; i < r->variant_count; i++)
+        sums[i] = r->contenders[SIDE_NEW].all[i].sums;
+    if (!test_cases_add_groups(r->databases[SIDE_NEW], &r->groups[SIDE_NEW], &checks, sums, tests,
+                               failure))
         return false;
     const struct junit_case *failed = test_cases_failure(tests);
     if (failed != NULL)
@@ -58,16 +63,24 @@ static enum exit_status answer(struct regression *r, const struct against_output
     return status;
 }
 
+enum exit_status against_answer(struct regression *r, const struct against_outputs *to,
+                                unsigned *strict_warnings)
+{
+    struct failure failure = {0};
+    struct arena arena = {0};
+    const enum exit_status status = answer(r, to, strict_warnings, &arena, &failure);
+    arena_free(&arena);
+    return status;
+}
+
 enum exit_status compare_against(const struct regression_request *request,
                                  const struct against_outputs *to, unsigned *strict_warnings)
 {
     struct failure failure = {0};
-    struct arena arena = {0};
     struct regression r;
     const enum exit_status status = regression_read(&r, request, &failure)
-                                        ? answer(&r, to, strict_warnings, &arena, &failure)
+                                        ? against_answer(&r, to, strict_warnings)
                                         : cli_fail_with(&failure);
-    arena_free(&arena);
     regression_close(&r);
     return status;
 }

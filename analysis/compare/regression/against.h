@@ -17,6 +17,9 @@ bool against_judge(struct regression *r, struct junit *tests, struct failure *fa
 
 /* Prints what got better and worse. EXIT_FAILED: one of those cases has failed, or is undecided.
  * With `strict_warnings` (see struct load_request), it checks the scenarios of the new database. */
+enum exit_status against_answer(struct regression *r, const struct against_outputs *to,
+                                unsigned *strict_warnings);
+/* The same, but it reads the databases first. */
 enum exit_status compare_against(const struct regression_request *request,
                                  const struct against_outputs *to, unsigned *strict_warnings);
 

@@ -139,6 +139,7 @@ static void compare_scenarios(struct regression *r, struct regression_variant *v
     regression_list_changes(&r->arena, old, new, v);
     compare_inputs(r, v);
     v->knows_changes = true;
+    v->lacks_lock_requests = old->workload.kind != WORKLOAD_LOCK;
     v->schedule = (struct regression_schedule){new->duration, new->settle, new->chaos.faults > 0};
 }
 

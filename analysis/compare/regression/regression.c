@@ -13,16 +13,24 @@
 #include "analysis/verdict/objectives.h"
 #include "sim/observe/metric_traits.h"
 
+#define CLIENTS "client_availability"
+
 /* In the order of the output: safety, then what users measure themselves. `downtime.mean` is not
- * among them: it grows if a change removes the short outages. */
+ * among them: it grows if a change removes the short outages. Nor is `availability`: it falls if
+ * only the start of the cluster takes longer. */
 static const char *const usual[] = {"safety_violations", "effective_split_brain_time",
                                     "stale_writes",      "lost_writes",
                                     "double_grants",     "downtime.max",
                                     "write_outage.max",  REGRESSION_FAILOVER,
-                                    "availability",      "client_availability",
+                                    "downtime.total",    CLIENTS,
                                     "elections",         "false_failovers",
                                     "lost_time"};
 #define USUAL_COUNT ((unsigned) (sizeof usual / sizeof *usual))
+
+/* Among the usual metrics, a time that rises by less than both is no regression. Neither does alone:
+ * 3 ms are a quarter of the failover of a fast Raft, and 1 % of a lease of minutes is a second. */
+#define FLOOR_SHARE_OF_TIMEOUT 0.01
+#define FLOOR_SECONDS_MAX 0.1
 
 /* ---- Reading --------------------------------------------------------------------------------- */
 
@@ -214,6 +222,10 @@ static bool judge_metric(const struct pairing *p, struct failure *failure)
                                     "repeat the runs, or name another metric",
                                     r->request.paths[side], p->metric->name);
     }
+    /* It includes the start, and `lost_time` has the failed writes. But no other metric has the
+     * failed requests for a lock. */
+    if (!named && p->variant->lacks_lock_requests && strcmp(p->metric->name, CLIENTS) == 0)
+        return true;
     const bool is_median = strcmp(p->metric->name, REGRESSION_FAILOVER) == 0;
     if (named || (is_median ? has_usual_failovers(p) : has_value(p, SIDE_OLD)))
         regression_add(p->regression, p->variant, compare_metric(p));
@@ -265,7 +277,7 @@ static void judge_objective(struct regression *r, struct regression_variant *v,
         return;
     struct regression_metric f
         = {arena_format(&r->arena, "objective: %s", new->text), .unit = new->metric->unit,
-           .values = {value_of(old), value_of(new)}};
+           .values = {value_of(old), value_of(new)}, .objectives = {old, new}};
     if (old == NULL)
         regression_decide(&f, SHIFT_NOT_COMPARED, "it fails, but the old runs did not have it");
     else
@@ -273,17 +285,11 @@ static void judge_objective(struct regression *r, struct regression_variant *v,
     regression_add(r, v, f);
 }
 
-static bool judge_objectives(struct regression *r, struct failure *failure)
+static void judge_objectives(struct regression *r)
 {
-    const struct objective_verdicts *sides[SIDE_COUNT];
-    for (unsigned side = 0; side < SIDE_COUNT; side++) {
-        sides[side] = objectives_read(r->databases[side], &r->groups[side], &r->arena, failure);
-        if (sides[side] == NULL)
-            return false;
-    }
     for (uint32_t old = 0; old < r->groups[SIDE_OLD].count; old++) {
-        const struct objective_verdicts *now = &sides[SIDE_NEW][r->successors[old]];
-        const struct objective_verdicts *before = &sides[SIDE_OLD][old];
+        const struct objective_verdicts *now = &r->objectives[SIDE_NEW][r->successors[old]];
+        const struct objective_verdicts *before = &r->objectives[SIDE_OLD][old];
         for (size_t i = 0; i < now->count; i++)
             judge_objective(r, &r->variants[r->successors[old]],
                             find_objective(before, now->all[i].text), &now->all[i]);
@@ -291,7 +297,6 @@ static bool judge_objectives(struct regression *r, struct failure *failure)
             if (find_objective(now, before->all[i].text) == NULL)
                 r->dropped_objective = before->all[i].text;
     }
-    return true;
 }
 
 /* ---- The result ------------------------------------------------------------------------------ */
@@ -371,6 +376,19 @@ static bool rises_by_repair(const struct regression *r, const struct regression_
            && alive * f->values[SIDE_NEW] <= (1 + r->request.tolerance) * f->values[SIDE_OLD];
 }
 
+/* A repair adds the elections that end the old outages, but these are no false failovers. Those can
+ * only rise with the time that the cluster is up. */
+static bool has_more_false_failovers(const struct regression *r, const struct regression_variant *v,
+                                     const struct regression_metric *f)
+{
+    if (f->is_share || metric_traits_in(f->name).subject != ABOUT_FALSE_FAILOVERS)
+        return false;
+    const struct contender *old = regression_contender(r, v, SIDE_OLD);
+    const double up = 1 - contender_mean(old, SCORE_NO_LEADER)
+                      - contender_mean(old, SCORE_OUTAGES) / old->traits.duration;
+    return up * f->values[SIDE_NEW] > (1 + r->request.tolerance) * f->values[SIDE_OLD];
+}
+
 /* Why it may only seem worse; or NULL. */
 static const char *doubt_of_loss(const struct regression *r, const struct regression_variant *v,
                                  const struct regression_metric *f)
@@ -378,12 +396,28 @@ static const char *doubt_of_loss(const struct regression *r, const struct regres
     const struct regression_runs *old = &v->runs[SIDE_OLD];
     if (old->leaderless == old->count)
         return "no old run had a usable leader";
+    if (has_more_false_failovers(r, v, f))
+        return NULL;
     if (hits_at_last(r, v) && f->values[SIDE_OLD] == 0 && !f->is_share)
         return "the old runs had no failover to measure";
     if (rises_by_repair(r, v, f))
         return "old runs stayed down";
     const bool has_recovered = f->open[SIDE_OLD] > 0.5 && f->open[SIDE_NEW] == 0;
     return has_recovered ? "the old value is only a lower bound" : NULL;
+}
+
+/* Safety, shares of runs and the metrics that the user has named have no floor. */
+static bool is_below_floor(const struct regression *r, const struct regression_variant *v,
+                           const struct regression_metric *f)
+{
+    const struct traits *old = &regression_contender(r, v, SIDE_OLD)->traits;
+    const bool is_availability = f->unit == UNIT_RATIO && !f->is_share;
+    if (f->unit != UNIT_SECONDS && !is_availability && !f->is_by_length)
+        return false;
+    if (r->request.metric_count > 0 || (metric_traits_in(f->name).subject & ABOUT_SAFETY) != 0)
+        return false;
+    const double seconds = f->change.high * (is_availability ? old->duration : 1);
+    return seconds < fmin(FLOOR_SHARE_OF_TIMEOUT * old->election_timeout, FLOOR_SECONDS_MAX);
 }
 
 static void conclude(const struct regression *r, const struct regression_variant *v,
@@ -402,7 +436,10 @@ static void conclude(const struct regression *r, const struct regression_variant
                            || rises_by_repair(r, v, f);
     const bool is_harmless = f->shift == SHIFT_BETTER || (is_repair && !f->is_share);
     f->is_excused = f->reason != NULL && is_harmless && !v->has_lost_faults;
-    f->shift = f->reason != NULL ? SHIFT_NOT_COMPARED : f->shift;
+    if (f->reason != NULL)
+        f->shift = SHIFT_NOT_COMPARED;
+    else if ((f->shift == SHIFT_WORSE || f->shift == SHIFT_UNCLEAR) && is_below_floor(r, v, f))
+        regression_decide(f, SHIFT_SAME, "it loses less than 1 % of the timeout");
 }
 
 static void conclude_all(struct regression *r)
@@ -426,17 +463,29 @@ static bool note_runs(struct regression *r, struct regression_variant *v, struct
     return regression_find_changes(r, v, failure) && regression_compare_trials(r, v, failure);
 }
 
+static bool read_side(struct regression *r, unsigned side, struct failure *failure)
+{
+    struct database *d = r->databases[side];
+    const struct run_groups *groups = &r->groups[side];
+    if (!contenders_read(d, groups, &r->contenders[side], failure))
+        return false;
+    r->objectives[side] = objectives_read(d, groups, &r->arena, failure);
+    if (r->objectives[side] != NULL)
+        r->ledgers[side] = ledgers_read(d, groups, &r->contenders[side], &r->arena, failure);
+    return r->ledgers[side] != NULL;
+}
+
 static bool judge_all(struct regression *r, struct failure *failure)
 {
     const bool named = r->request.metric_count > 0;
     const unsigned count = named ? r->request.metric_count : USUAL_COUNT;
-    bool good = true;
-    for (unsigned side = 0; good && side < SIDE_COUNT; side++)
-        good = contenders_read(r->databases[side], &r->groups[side], &r->contenders[side], failure);
+    bool good = read_side(r, SIDE_OLD, failure) && read_side(r, SIDE_NEW, failure);
     for (uint32_t i = 0; good && i < r->variant_count; i++)
         good = note_runs(r, &r->variants[i], failure);
-    good = good && judge_objectives(r, failure) && regression_judge_shares(r, failure)
-           && each_variant(r, "client_availability", note_clients, failure)
+    if (good)
+        judge_objectives(r);
+    good = good && regression_judge_shares(r, failure)
+           && each_variant(r, CLIENTS, note_clients, failure)
            && each_variant(r, "safety_violations", judge_invariants, failure);
     for (unsigned i = 0; good && i < count; i++)
         good = each_variant(r, named ? r->request.metrics[i] : usual[i], judge_metric, failure);
@@ -459,6 +508,14 @@ bool regression_read(struct regression *r, const struct regression_request *requ
         return false;
     conclude_all(r);
     return true;
+}
+
+struct checks regression_checks(const struct regression *r, struct check_rules rules,
+                                struct arena *arena)
+{
+    rules.lacks_variants |= contenders_lack_variants(&r->contenders[SIDE_NEW]);
+    return checks_judge(arena, r->ledgers[SIDE_NEW], r->objectives[SIDE_NEW], r->variant_count,
+                        rules);
 }
 
 bool regression_is_undecided(const struct regression *r)

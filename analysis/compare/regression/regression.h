@@ -7,7 +7,7 @@
 #include "analysis/base/junit.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text_list.h"
-#include "analysis/variants/contenders.h"
+#include "analysis/verdict/checks.h"
 #include "scenarios/language/text/arena.h"
 #include "sim/metrics.h"
 
@@ -48,6 +48,8 @@ struct regression_metric {
     double open[SIDE_COUNT];    /* share of the runs whose value is only a lower bound */
     bool is_absent[SIDE_COUNT]; /* no run had such an outage, and the test took that for 0 */
     bool is_share;              /* of the runs; not a stored metric */
+    /* Of an objective: its verdicts, which know the period of a rate. The old one can be NULL. */
+    const struct objective_verdict *objectives[SIDE_COUNT];
     bool is_of_expectation;     /* the share of runs that fail one */
     bool is_after_end;          /* the share of runs that are unsafe by the end of their tail */
     const char *problem;        /* of a share: the safety problem of these runs; or NULL */
@@ -98,6 +100,7 @@ struct regression_variant {
     struct regression_change *changes;
     unsigned change_count;
     struct regression_schedule schedule;
+    bool lacks_lock_requests; /* the workload of the old scenario is no `lock` */
 };
 
 struct regression {
@@ -105,6 +108,8 @@ struct regression {
     struct database *databases[SIDE_COUNT];
     struct run_groups groups[SIDE_COUNT];
     struct contenders contenders[SIDE_COUNT];
+    const struct objective_verdicts *objectives[SIDE_COUNT]; /* one for each group */
+    const struct ledger *ledgers[SIDE_COUNT];                /* the same */
     struct arena arena;                  /* for the variants and their successors */
     struct regression_variant *variants; /* one for each group of the new database */
     uint32_t variant_count;
@@ -123,6 +128,10 @@ bool regression_read(struct regression *r, const struct regression_request *requ
                      struct failure *failure);
 void regression_close(struct regression *r);
 
+/* The verdict on the goals of the new runs, without reading them again. It borrows from `r`. */
+struct checks regression_checks(const struct regression *r, struct check_rules rules,
+                                struct arena *arena);
+
 /* Whether a metric is unclear or not compared, and not excused; or the new runs did not test
  * everything. */
 bool regression_is_undecided(const struct regression *r);
@@ -134,7 +143,7 @@ bool regression_match(struct regression *r, struct failure *failure);
 /* Appends the settings in which two scenarios differ to the variant's `changes`. */
 void regression_list_changes(struct arena *arena, const struct scenario *old,
                              const struct scenario *new, struct regression_variant *v);
-/* Sets the variant's `changes` and `schedule`. */
+/* Sets the variant's `changes`, and the fields behind them. */
 bool regression_find_changes(struct regression *r, struct regression_variant *v,
                              struct failure *failure);
 /* The version and build that made the runs of one side, which must have some. */

@@ -88,6 +88,15 @@ static bool find_lost_faults(struct regression *r, struct regression_variant *v,
     return true;
 }
 
+/* Texts can differ where the scenarios agree, if --set has given one of them the other's faults. */
+static bool may_differ_in(const struct regression_variant *v, const char *part)
+{
+    for (unsigned i = 0; i < v->change_count; i++)
+        if (key_lies_in(v->changes[i].key, part) || key_lies_in(v->changes[i].key, "draw"))
+            return true;
+    return !v->knows_changes;
+}
+
 static void add_words(struct regression *r, struct regression_variant *v, const char *words)
 {
     v->difference = v->difference == NULL
@@ -116,7 +125,8 @@ bool regression_compare_trials(struct regression *r, struct regression_variant *
         if (!read_trial(r, side, v->runs[side].group, &trials[side], failure))
             return false;
     for (size_t i = 0; i < PART_COUNT; i++)
-        if (parts[i].words != NULL && trials[SIDE_OLD].of[i] != trials[SIDE_NEW].of[i])
+        if (parts[i].words != NULL && trials[SIDE_OLD].of[i] != trials[SIDE_NEW].of[i]
+            && may_differ_in(v, parts[i].key))
             add_words(r, v, parts[i].words);
     if (v->difference != NULL && !find_lost_faults(r, v, failure))
         return false;

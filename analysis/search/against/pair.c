@@ -79,7 +79,10 @@ enum exit_status pair_load(struct pair *p, enum regression_side side)
 
 void pair_close(struct pair *p)
 {
+    regression_close(&p->regression);
     for (struct pair_side *side = p->sides; side < p->sides + SIDE_COUNT; side++) {
+        if (side->has_sweep)
+            sweep_end(&side->sweep, false);
         if (side->has_plan)
             plan_free(&side->plan);
         load_free(&side->loaded);
@@ -125,31 +128,25 @@ static enum exit_status run_alone(struct sweep *s)
 
 /* A failure ends the comparison of the metrics. The objectives of a variant get runs until they are
  * decided, or until that variant fails a check, as in a sweep. */
-static bool look(const struct pair *p, uint64_t seeds, enum sequence_need *need,
-                 struct failure *failure)
+static enum sequence_need need_of(struct pair *p, uint64_t seeds)
 {
-    struct regression r;
-    struct checks checks;
-    const struct check_rules rules = {.is_shard = true};
-    const bool good = regression_read(&r, &p->request, failure)
-                      && checks_read(r.databases[SIDE_NEW], &r.groups[SIDE_NEW],
-                                     &r.contenders[SIDE_NEW], rules, &r.arena, &checks, failure);
-    const bool has_failed
-        = !good || r.shifts[SHIFT_WORSE] > 0 || checks.variants_with[CHECK_FAILED] > 0;
+    struct regression *r = &p->regression;
+    const struct checks checks
+        = regression_checks(r, (struct check_rules){.is_shard = true}, &r->arena);
+    const bool has_failed = r->shifts[SHIFT_WORSE] > 0 || checks.variants_with[CHECK_FAILED] > 0;
     /* "No regression" is an expectation, too: that no rare failure is new. */
-    *need = sequence_need_of((struct sequence_state){.runs = seeds,
-                                                     .has_failed = has_failed,
-                                                     .is_undecided = r.shifts[SHIFT_UNCLEAR] > 0,
-                                                     .has_expectations = true});
-    for (uint32_t i = 0; good && i < r.variant_count; i++) {
-        const enum sequence_need own = checks_need(&checks, i, r.variants[i].runs[SIDE_NEW].count);
-        if (own > *need && (own == SEQUENCE_NEEDS_DECISION || !has_failed))
-            *need = own;
+    enum sequence_need need
+        = sequence_need_of((struct sequence_state){.runs = seeds,
+                                                   .has_failed = has_failed,
+                                                   .is_undecided = r->shifts[SHIFT_UNCLEAR] > 0,
+                                                   .has_expectations = true});
+    for (uint32_t i = 0; i < r->variant_count; i++) {
+        const enum sequence_need own = checks_need(&checks, i, r->variants[i].runs[SIDE_NEW].count);
+        if (own > need && (own == SEQUENCE_NEEDS_DECISION || !has_failed))
+            need = own;
     }
-    if (p->own_runs > 0 && *need != SEQUENCE_NEEDS_DECISION && !has_failed)
-        *need = seeds < p->own_runs ? SEQUENCE_NEEDS_RARE_RUNS : SEQUENCE_NEEDS_NOTHING;
-    regression_close(&r);
-    return good;
+    /* The test's own runs replace the search for rare failures. */
+    return p->own_runs > 0 && need != SEQUENCE_NEEDS_DECISION ? SEQUENCE_NEEDS_NOTHING : need;
 }
 
 /* Each file may have as many events as in a sweep of its own. */
@@ -161,31 +158,33 @@ static enum sequence_limit limit_of(const struct sweep *old, const struct sweep 
     return sequence_limit_of(seeds, of_old > of_new ? of_old : of_new, events_max);
 }
 
+/* Reading the databases costs about as much as the runs, so it begins only when all runs are there
+ * that a pass needs in any case. The last reading stays as the result. */
 static enum exit_status run_both(struct pair *p)
 {
     struct sweep *old = &p->sides[SIDE_OLD].sweep, *new = &p->sides[SIDE_NEW].sweep;
-    struct regression_request *request = &p->request;
     const bool is_sequential = new->request->is_sequential;
     const uint64_t most = series_events_max(&new->series);
     for (uint64_t seeds = is_sequential ? 1 : new->plan->seed_count;;) {
         enum exit_status status = extend(old, seeds);
         if (status == EXIT_WELL)
             status = extend(new, seeds);
-        if (status != EXIT_WELL || !is_sequential)
+        if (status != EXIT_WELL)
             return status;
-        const enum sequence_limit limit = limit_of(old, new, seeds, most);
-        /* The limits are those of `--runs auto`, and must not cut the test's own runs. */
-        if (limit != SEQUENCE_GOES_ON && seeds < p->own_runs) {
-            seeds = p->own_runs;
+        const enum sequence_limit limit
+            = is_sequential ? limit_of(old, new, seeds, most) : SEQUENCE_GOES_ON;
+        p->request.is_at_limit = limit != SEQUENCE_GOES_ON;
+        const bool is_early = seeds < SEQUENCE_FIRST_LOOK && !p->request.is_at_limit;
+        if (is_sequential && (is_early || seeds < p->own_runs)) {
+            /* The limits are those of `--runs auto`, and must not cut the test's own runs. */
+            seeds = p->request.is_at_limit ? p->own_runs : 2 * seeds;
             continue;
         }
-        enum sequence_need need = SEQUENCE_NEEDS_DECISION;
-        request->is_at_limit = limit != SEQUENCE_GOES_ON;
-        const bool looks = seeds >= SEQUENCE_FIRST_LOOK || limit != SEQUENCE_GOES_ON;
-        if (looks && !look(p, seeds, &need, &new->failure))
+        if (!regression_read(&p->regression, &p->request, &new->failure))
             return cli_fail_with(&new->failure);
-        if (!sequence_goes_on(need, limit, seeds, most))
+        if (!is_sequential || !sequence_goes_on(need_of(p, seeds), limit, seeds, most))
             return EXIT_WELL;
+        regression_close(&p->regression);
         seeds *= 2;
     }
 }
@@ -217,9 +216,6 @@ enum exit_status pair_run(struct pair *p)
     }
     if (status == EXIT_WELL)
         status = has_old ? run_both(p) : run_alone(&new->sweep);
-    for (unsigned i = 0; i < SIDE_COUNT; i++)
-        if (p->sides[i].has_sweep)
-            sweep_end(&p->sides[i].sweep, false);
     return status;
 }
 
@@ -230,7 +226,7 @@ static enum exit_status compare_pair(struct pair *p, const struct against_output
         status = pair_load(p, SIDE_NEW);
     if (status == EXIT_WELL)
         status = pair_run(p);
-    return status == EXIT_WELL ? compare_against(&p->request, to, NULL) : status;
+    return status == EXIT_WELL ? against_answer(&p->regression, to, NULL) : status;
 }
 
 enum exit_status against_file(const struct sweep_request *sweep,

@@ -23,7 +23,8 @@ struct pair_side {
 
 /* It must not move while it is open. */
 struct pair {
-    struct regression_request request; /* after pair_run(), it is ready for regression_read() */
+    struct regression_request request;
+    struct regression regression; /* after pair_run() with both sides: of all their runs */
     struct pair_side sides[SIDE_COUNT];
     uint64_t own_runs; /* the test's `runs`, for rare failures; 0: as with --runs auto */
     bool tests_base;   /* beside its variants, as `run` does */

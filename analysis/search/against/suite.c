@@ -146,17 +146,14 @@ static const char *comparison_of(struct trial *t, const struct regression *r)
 
 static bool judge_both(struct trial *t, struct failure *failure)
 {
-    struct regression r;
+    struct regression *r = &t->pair.regression;
     struct junit cases = {.arena = &t->arena};
-    const bool good
-        = regression_read(&r, &t->pair.request, failure) && against_judge(&r, &cases, failure);
-    if (good) {
-        note_changes(t, &r);
-        conclude(t, &r.groups[SIDE_NEW], &r, &cases);
-        t->outcome.comparison = comparison_of(t, &r);
-    }
-    regression_close(&r);
-    return good;
+    if (!against_judge(r, &cases, failure))
+        return false;
+    note_changes(t, r);
+    conclude(t, &r->groups[SIDE_NEW], r, &cases);
+    t->outcome.comparison = comparison_of(t, r);
+    return true;
 }
 
 static bool judge_new(struct trial *t, struct failure *failure)
