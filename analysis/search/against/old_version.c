@@ -28,20 +28,22 @@ struct examination {
 
 /* Of one variant. */
 struct differences {
-    bool is_valid; /* the old one; otherwise the rest is false */
-    bool in_faults, in_settings, in_goals;
+    bool is_valid;      /* the old one; otherwise the rest is false */
+    unsigned in_faults; /* a bit for each of keys_of_faults */
+    bool in_settings, in_goals;
     bool has_lost_faults;
 };
 
 /* ---- One variant ----------------------------------------------------------------------------- */
 
-static bool is_of_faults(const char *key)
+/* 0 for any other key. */
+static unsigned bit_of_faults(const char *key)
 {
     key += key_lies_in(key, "draw.*") ? strlen("draw.") : 0;
     for (size_t i = 0; i < FAULT_KEY_COUNT; i++)
         if (key_lies_in(key, keys_of_faults[i]))
-            return true;
-    return false;
+            return 1u << i;
+    return 0;
 }
 
 static const char *variant_name(const struct plan *plan, unsigned variant)
@@ -68,8 +70,8 @@ static struct differences differences_of(struct examination *x, const struct loa
     regression_list_changes(&x->pair->arena, old, new, &v);
     for (unsigned i = 0; i < v.change_count; i++) {
         const char *key = v.changes[i].key;
-        if (is_of_faults(key))
-            d.in_faults = true;
+        if (bit_of_faults(key) != 0)
+            d.in_faults |= bit_of_faults(key);
         else if (key_lies_in(key, "expect") || key_lies_in(key, "objectives"))
             d.in_goals = true;
         else
@@ -84,18 +86,22 @@ static enum old_version version_of(struct differences d)
 {
     if (!d.is_valid)
         return OLD_INVALID;
-    if (d.in_faults && !d.in_settings && !d.has_lost_faults)
+    if (d.in_faults != 0 && !d.in_settings && !d.has_lost_faults)
         return OLD_OTHER_FAULTS;
-    return d.in_faults || d.in_settings || d.in_goals ? OLD_DIFFERS : OLD_UNCHANGED;
+    return d.in_faults != 0 || d.in_settings || d.in_goals ? OLD_DIFFERS : OLD_UNCHANGED;
 }
 
 /* ---- New faults with new settings ------------------------------------------------------------ */
 
-/* KEY=VALUE for each of the fault keys, as --set takes them. */
-static struct text_list faults_of(struct arena *arena, const struct scenario *scenario)
+/* KEY=VALUE for each key with such a bit, as --set takes them. */
+static struct text_list faults_of(struct arena *arena, const struct scenario *scenario,
+                                  unsigned keys)
 {
+    unsigned count = 0;
     const char **texts = arena_array(arena, FAULT_KEY_COUNT + 1, sizeof *texts);
     for (size_t i = 0; i < FAULT_KEY_COUNT; i++) {
+        if ((keys & 1u << i) == 0)
+            continue;
         const char *key = keys_of_faults[i];
         const struct yaml *value = yaml_find(scenario_written_tree(scenario), key, NULL);
         struct builder text;
@@ -105,22 +111,23 @@ static struct text_list faults_of(struct arena *arena, const struct scenario *sc
             yaml_write(out, value);
         else
             fputs("null", out);
-        texts[i] = builder_close(&text);
+        texts[count++] = builder_close(&text);
     }
-    return (struct text_list){texts, FAULT_KEY_COUNT};
+    return (struct text_list){texts, count};
 }
 
 /* Only the settings are on trial, so the old ones get the new faults, if these fit all variants.
  * They do not if they name a new node, for example. Then each side keeps its own. */
-static void share_faults(struct examination *x, const unsigned *variants, unsigned count)
+static void share_faults(struct examination *x, unsigned keys, const unsigned *variants,
+                         unsigned count)
 {
     struct load_request *wanted = &x->pair->sides[SIDE_OLD].request.plan.load, load = *wanted;
     struct diagnostics ignored = {0};
     bool fits = true;
-    load.set = faults_of(&x->pair->arena, x->new->scenarios[variants[0]]);
+    load.set = faults_of(&x->pair->arena, x->new->scenarios[variants[0]], keys);
     for (unsigned i = 0; fits && i < count; i++) {
         const struct differences d = differences_of(x, &load, variants[i], &ignored);
-        fits = d.is_valid && !d.in_faults;
+        fits = d.is_valid && d.in_faults == 0;
     }
     diagnostics_clear(&ignored);
     x->outcome->has_new_faults = fits;
@@ -159,7 +166,8 @@ static enum old_version select_variants(struct examination *x)
     const char **names = arena_array(arena, x->new->variant_count + 1, sizeof *names);
     unsigned *variants = arena_array(arena, x->new->variant_count + 1, sizeof *variants), count = 0;
     enum old_version version = OLD_MISSING;
-    bool has_other_faults = false, has_lost_faults = false;
+    unsigned changed_keys = 0;
+    bool has_lost_faults = false;
     for (unsigned v = 0; v < x->new->variant_count; v++) {
         const char *name = variant_name(x->new, v);
         if (name != NULL ? !has_variant(x->old.document, name)
@@ -170,14 +178,14 @@ static enum old_version select_variants(struct examination *x)
         version = own < version ? own : version;
         if (own != OLD_DIFFERS && own != OLD_UNCHANGED)
             continue;
-        has_other_faults |= d.in_faults;
+        changed_keys |= d.in_faults;
         has_lost_faults |= d.has_lost_faults;
         names[count] = name;
         variants[count++] = v;
     }
     wanted->variants = (struct text_list){names, count};
-    if (has_other_faults && !has_lost_faults)
-        share_faults(x, variants, count);
+    if (changed_keys != 0 && !has_lost_faults)
+        share_faults(x, changed_keys, variants, count);
     return version == OLD_UNCHANGED && count < x->new->variant_count ? OLD_DIFFERS : version;
 }
 

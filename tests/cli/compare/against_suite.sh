@@ -6,20 +6,7 @@ cd "$work"
 mkdir temporary
 export TMPDIR=$work/temporary GIT_CONFIG_GLOBAL=/dev/null GIT_CEILING_DIRECTORIES=$work
 
-commit() { git add -A && git -c user.name=test -c user.email=test@localhost commit -qm "${1:-change}"; }
-base() { # Raft's election timeout, and more lines
-    printf '%s\n' 'algorithm: raft' "raft: {election_timeout: $1}" 'cluster: {nodes: 3}' 'duration: 4s' 'runs: 20' "${@:2}" >base.yaml
-}
-test_file() { # its name, and more lines
-    printf '%s\n' 'extends: ../base.yaml' 'faults: [{at: 1s..1500ms, crash: leader}]' 'expect: [split_brain == 0]' "${@:2}" >"tests/$1"
-}
-# suite STATUS 'OUTCOME/OLD …' ARGUMENT…: the tests, sorted by name, end like this.
-suite() {
-    ends_with "$1" compare "${@:3}" --json
-    local found
-    found=$(query "SELECT group_concat((value ->> 'outcome') || '/' || coalesce(value ->> 'old', ''), ' ') FROM answer, json_each(j, '\$.files')")
-    [ "$found" = "$2" ] || fail "the tests are '$found', not '$2'"
-}
+source "$root/tests/cli/compare/suites"
 
 # ---- Folders and files ----
 mkdir -p new/tests && cd new

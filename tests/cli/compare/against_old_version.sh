@@ -1,0 +1,100 @@
+#!/usr/bin/env bash
+# against_old_version.sh CONCLAVE: `compare --against` finds the old version of each test, or says that it is lost.
+source "$(dirname "$0")/../../library"
+needs git
+cd "$work"
+export GIT_CONFIG_GLOBAL=/dev/null GIT_CEILING_DIRECTORIES=$work
+source "$root/tests/cli/compare/suites"
+
+fresh() { # a repository with one test, which is not yet committed
+    cd "$work" && rm -rf r && mkdir -p r/tests && cd r && git init -q -b main
+    base 150ms..300ms && test_file crash.yaml
+}
+slow() { sed -i s/150ms..300ms/600ms..1200ms/ "${1:-base.yaml}"; }
+judged() { suite "$@" --runs 20; }
+lost() { ends_with 2 compare "${@:2}" --runs 20 --junit "$work/lost.xml" && says "$1" && inside "$work/lost.xml" says '<failure'; }
+local_git() { git -c protocol.file.allow=always "$@"; }
+
+# ---- A test is its faults ----
+fresh && commit && git mv tests/crash.yaml tests/leader.yml
+judged 0 passed/unchanged tests --against HEAD && is 'files[0].renamed_from' crash.yaml && is removed '[]'
+slow
+judged 1 worse/compared tests --against HEAD
+judged 1 worse/compared tests/leader.yml --against HEAD
+git mv tests checks
+judged 1 worse/compared checks --against HEAD
+# Another test takes its name.
+fresh && commit && cp tests/crash.yaml tests/leader.yaml && sed -i s/leader/follower/ tests/crash.yaml && slow
+judged 1 'passed/missing worse/compared' tests --against HEAD
+# Among equal faults, the settings decide.
+fresh && test_file slow.yaml 'raft: {election_timeout: 400ms..800ms}' && commit
+git mv tests/crash.yaml tests/z.yaml && git mv tests/slow.yaml tests/a.yaml
+judged 0 'passed/unchanged passed/unchanged' tests --against HEAD
+# A copy is new, and a renamed base is no old version of a test without faults.
+fresh && commit && test_file slow.yaml 'raft: {election_timeout: 400ms..800ms}'
+git mv base.yaml cluster.yaml && sed -i s/base.yaml/cluster.yaml/ tests/* && echo 'extends: ../cluster.yaml' >tests/idle.yaml
+judged 0 'passed/unchanged passed/missing passed/missing' tests --against HEAD
+
+# ---- A harder test is no regression ----
+fresh && sed -i 's/crash: leader/for: 50ms, pause: leader/' tests/crash.yaml && commit && sed -i s/50ms,/100ms,/ tests/crash.yaml
+judged 0 passed/other_faults tests --against HEAD
+judged 1 failed/other_faults tests --against HEAD --set 'expect=[downtime.max < 70ms]'
+judged 0 passed/compared tests --against HEAD --set 'network.loss=0%' && is 'files[0].comparison.variants[0].difference' ''
+judged 1 worse/compared tests --against HEAD --set raft.election_timeout=60ms..80ms --set raft.heartbeat_interval=10ms
+fresh && commit && sed -i /^faults/d tests/crash.yaml
+judged 1 undecided/compared tests --against HEAD
+
+# ---- The repair of one variant excuses no other ----
+fresh && test_file crash.yaml 'variants: [{name: five, set: {cluster.nodez: 5}}]' && commit && sed -i s/nodez/nodes/ tests/crash.yaml
+judged 0 passed/compared tests --against HEAD
+slow && judged 1 worse/compared tests --against HEAD
+
+# ---- Names ----
+fresh && mkdir main && echo 'replicas: 3' >main/values.yaml && commit && slow
+refuses 'both a path and a git revision' compare tests --against main
+refuses 'no old version' compare tests --against ./main
+judged 1 worse/compared tests --against 'main^0'
+mkdir "$work/copy" && cp -r tests "$work/copy/old"
+lost 'old folder' tests --against "$work/copy/old"
+
+# ---- Files that git does not track ----
+fresh && echo base.yaml >.gitignore && commit
+lost 'git does not track base.yaml' tests --against HEAD
+git mv tests/crash.yaml tests/leader.yaml
+lost 'git does not track base.yaml' tests --against HEAD
+git add -f base.yaml && commit
+judged 0 passed/invalid tests --against HEAD^
+fresh && test_file crash.yaml 'network: {latency: empirical(delays.txt)}' && commit && printf '%s\n' 1ms 2ms >tests/delays.txt
+lost 'git does not track tests/delays.txt' tests --against HEAD
+fresh && sed -i s/base/bsae/ tests/crash.yaml && commit && test_file crash.yaml
+judged 0 passed/invalid tests --against HEAD
+
+# ---- Links and absolute paths lead to the old files ----
+fresh && mkdir real && mv base.yaml real && ln -s real linked && ln -s "$PWD/linked/base.yaml" base.yaml && ln -s loop.yaml loop.yaml
+commit && slow real/base.yaml
+judged 1 worse/compared tests --against HEAD
+fresh && sed -i "s|\.\./base|$PWD/base|" tests/crash.yaml && commit && slow
+judged 1 worse/compared tests --against HEAD
+
+# ---- Submodules ----
+git init -q -b main "$work/settings" && cd "$work/settings" && base 150ms..300ms && commit
+fresh && rm base.yaml && sed -i 's|\.\./|../settings/|' tests/crash.yaml
+local_git submodule -q add "file://$work/settings" settings && commit
+(cd "$work/settings" && slow && commit) && local_git -C settings pull -q && commit
+local_git clone -q --recurse-submodules --shallow-submodules "file://$PWD" "$work/shallow"
+lost 'fetch that submodule' "$work/shallow/tests" --against HEAD^
+git mv settings moved && sed -i s/settings/moved/ tests/crash.yaml
+judged 1 worse/compared tests --against HEAD^
+
+# ---- Only the needed files pass through their filters, by the old attributes ----
+fresh && git config filter.broken.clean cat && git config filter.broken.smudge false && git config filter.broken.required true
+git config filter.secret.clean 'tr a-z n-za-m' && git config filter.secret.smudge 'tr a-z n-za-m'
+printf '%s\n' '*.bin filter=broken' 'base.yaml filter=secret' >.gitattributes && echo large | tee model.bin >tests/picture.bin
+commit && slow
+judged 1 worse/compared tests --against HEAD
+echo '*.bin filter=broken' >.gitattributes
+judged 1 worse/compared tests --against HEAD
+echo 'base.yaml filter=broken' >.gitattributes && commit
+ends_with 3 compare tests --against HEAD && says 'git cannot copy'
+
+echo 'no comparison loses its old version'
