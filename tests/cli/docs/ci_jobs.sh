@@ -24,54 +24,68 @@ commits() { # Raft's election timeout, the limit for the median failover, and mo
     git -c user.name=test -c user.email=test@localhost commit -qm change
 }
 
-ends() { # status, job…
+# clone BRANCH: a job's checkout of the repository in the current folder.
+clone() { rm -rf "$work/job" && git clone -q -b "$1" "file://$PWD" "$work/job"; }
+
+# pushed BEFORE STATUS: both jobs end so for a push of the current branch.
+pushed() { BEFORE=$1 CI_COMMIT_BEFORE_SHA=$1 ends "$2"; }
+no_commit=0000000000000000000000000000000000000000
+pushed_one() { pushed "$(git rev-parse HEAD^)" "$1"; }
+# requested STATUS: the same for a request to merge the last commit.
+requested() { BEFORE=HEAD^ CI_COMMIT_BEFORE_SHA=$no_commit CI_MERGE_REQUEST_DIFF_BASE_SHA=$(git rev-parse HEAD^) ends "$1"; }
+
+ends() { # status
     local job status temporary
-    for job in "${@:2}"; do
+    clone "$(git branch --show-current)"
+    for job in github gitlab; do
         status=0
-        rm -f regressions.xml
+        rm -f "$work/job/regressions.xml"
         temporary=$(mktemp -d -p "$work")
         ln -s "$work/bin" "$temporary/bin"
-        RUNNER_TEMP=$temporary TMPDIR=$temporary GITHUB_STEP_SUMMARY=$work/summary \
-            CI_MERGE_REQUEST_DIFF_BASE_SHA=${base-$(git rev-parse -q --verify HEAD^ || true)} \
-            bash -e "$work/$job" >"$work/out" 2>"$work/err" || status=$?
+        (cd "$work/job" && RUNNER_TEMP=$temporary TMPDIR=$temporary GITHUB_STEP_SUMMARY=$work/summary \
+            DEFAULT_BRANCH=main CI_DEFAULT_BRANCH=main bash -e "$work/$job") >"$work/out" 2>"$work/err" || status=$?
         [ $status = "$1" ] || fail "$job: the status is $status, not $1"
-        [ $status = 2 ] || inside regressions.xml says '<testcase'
+        inside "$work/job/regressions.xml" says '<testcase'
     done
 }
 
-git init -q first && cd first
+git init -q -b main first && cd first
 commits 150ms..300ms 1ms
-ends 1 github gitlab # the first commit of a repository has no parent, and no merge request
-git init -q ../good && cd ../good
+pushed $no_commit 1 # the first push of a repository must meet its goals
+git init -q -b main ../good && cd ../good
 commits 150ms..300ms 9s
-ends 0 github gitlab
+pushed $no_commit 0
 
-git init -q ../later && cd ../later
+git init -q -b main ../later && cd ../later
 git -c user.name=test -c user.email=test@localhost commit -qm start --allow-empty
 commits 150ms..300ms 1ms
-ends 1 github gitlab
+requested 1
 git reset -q --hard HEAD^
 commits 150ms..300ms 9s
-ends 0 github gitlab
+requested 0
 commits 155ms..305ms 9s
-ends 0 github gitlab # a harmless change
+pushed_one 0 # a harmless change
+fast=$(git rev-parse HEAD)
+
+git checkout -qb feature
 commits 600ms..1200ms 9s
-ends 1 github gitlab # only the comparison fails
+requested 1 # only the comparison fails
 inside "$work/summary" matches 'crash.yaml .*WORSE'
-base='' ends 1 gitlab # a push has no merge request
+commits 600ms..1200ms 9s '# a second commit'
+pushed "$fast" 1
+pushed $no_commit 1 # the first push of this branch
 
-git clone -q --depth 2 "file://$work/later" ../two && cd ../two
-ends 1 github gitlab # the depth of the job for GitHub
-git clone -q --depth 1 "file://$work/later" ../one && cd ../one
-base=$(git -C ../later rev-parse HEAD^) ends 2 github gitlab
-says 'shallow clone'
-base='' ends 2 gitlab && says 'shallow clone'
+git checkout -q main
+commits 150ms..300ms 9s '# a forced push replaces this commit'
+replaced=$(git rev-parse HEAD)
+git reset -q --hard feature
+git config uploadpack.allowAnySHA1InWant true
+pushed "$replaced" 1
 
-cd ../later
 commits '[' 9s
 commits 150ms..300ms 9s
-ends 0 github gitlab # the repair of an invalid file
+pushed_one 0 # the repair of an invalid file
 commits '[' 9s
 commits 150ms..300ms 9s 'network: {keep_alive: 5s}'
-ends 1 github gitlab # only --strict fails, because datagrams have no keep-alive
-echo 'the jobs judge each commit'
+pushed_one 1 # only --strict fails, because datagrams have no keep-alive
+echo 'the jobs judge each push and each request'
