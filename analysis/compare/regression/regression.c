@@ -27,8 +27,8 @@ static const char *const usual[] = {"safety_violations", "effective_split_brain_
                                     "lost_time"};
 #define USUAL_COUNT ((unsigned) (sizeof usual / sizeof *usual))
 
-/* Among the usual metrics, a time that rises by less than both is no regression. Neither does alone:
- * 3 ms are a quarter of the failover of a fast Raft, and 1 % of a lease of minutes is a second. */
+/* Among the usual metrics, a time that rises by less than both is no regression. One alone would
+ * hide too much: 3 ms are a quarter of a fast failover, and 1 % of a long lease is a second. */
 #define FLOOR_SHARE_OF_TIMEOUT 0.01
 #define FLOOR_SECONDS_MAX 0.1
 

@@ -17,15 +17,15 @@
 
 #define LINK_MODE "120000 "
 #define SUBMODULE_MODE "160000 "
-#define LINKS_MAX 40u      /* on one path, as in Linux */
+#define DETOURS_MAX 128u    /* links and `..` on one path */
 #define PATHS_PER_CALL 200u /* so that the command line stays short */
 
 struct entry {
     const char *path;   /* from the top of its repository */
     const char *record; /* "MODE OBJECT STAGE\tPATH" */
     bool is_copied;
-    bool is_entered;           /* a link was followed, or a submodule was looked for */
-    struct repository *module; /* of a submodule whose commit is there */
+    bool is_entered;           /* of a submodule: its commit was looked for */
+    struct repository *module; /* if it was found */
 };
 
 /* The top one, or a submodule. */
@@ -39,8 +39,8 @@ struct repository {
 };
 
 struct wish {
-    bool only_yaml;
-    unsigned links; /* that were followed so far */
+    enum { ALL_FILES, YAML_FILES, NO_FILES } of_folder;
+    unsigned detours; /* so far */
 };
 
 static void fetch(struct revision_copy *c, const char *path, struct wish wish);
@@ -183,7 +183,7 @@ static void follow_link(struct revision_copy *c, const char *link, const char *r
                         struct wish wish)
 {
     const char *target = target_of(c, link);
-    if (target != NULL && ++wish.links <= LINKS_MAX)
+    if (target != NULL && ++wish.detours <= DETOURS_MAX)
         fetch(c, arena_format(c->git.arena, "%s/%s", target, rest), wish);
 }
 
@@ -235,6 +235,16 @@ static struct repository *enter_submodule(struct revision_copy *c, const struct 
 
 /* ---- Paths ----------------------------------------------------------------------------------- */
 
+static void fetch_files(struct revision_copy *c, const struct repository *r, struct entry **files,
+                        size_t count)
+{
+    check_out(c, r, files, count);
+    for (size_t i = 0; i < count; i++)
+        if (starts_with(files[i]->record, LINK_MODE))
+            follow_link(c, arena_format(c->git.arena, "%s%s", r->place, files[i]->path), "",
+                        (struct wish){.of_folder = NO_FILES});
+}
+
 static bool is_in_hidden_folder(const char *path)
 {
     for (const char *slash; (slash = strchr(path, '/')) != NULL; path = slash + 1)
@@ -243,26 +253,22 @@ static bool is_in_hidden_folder(const char *path)
     return false;
 }
 
+/* No reader of a folder follows its links to other folders. */
 static void fetch_folder(struct revision_copy *c, const struct repository *r, const char *folder,
                          struct wish wish)
 {
-    struct entry **wanted = NULL, **further = NULL;
-    size_t count = 0, further_count = 0;
+    struct arena *arena = c->git.arena;
+    struct entry **files = NULL;
+    size_t count = 0;
     for (struct entry *e = first_from(r, folder); lies_in(r, e, folder); e++) {
-        const bool is_submodule = starts_with(e->record, SUBMODULE_MODE);
-        const bool fits = is_submodule || !wish.only_yaml || file_name_is_yaml(e->path);
-        if (!fits || is_in_hidden_folder(e->path + strlen(folder)))
+        if (is_in_hidden_folder(e->path + strlen(folder)))
             continue;
-        if (!is_submodule)
-            ARRAY_APPEND(c->git.arena, wanted, count, e);
-        if (is_submodule || (starts_with(e->record, LINK_MODE) && !e->is_entered))
-            ARRAY_APPEND(c->git.arena, further, further_count, e);
+        if (starts_with(e->record, SUBMODULE_MODE))
+            fetch(c, arena_format(arena, "%s%s", r->place, e->path), wish);
+        else if (wish.of_folder == ALL_FILES || file_name_is_yaml(e->path))
+            ARRAY_APPEND(arena, files, count, e);
     }
-    check_out(c, r, wanted, count);
-    for (size_t i = 0; i < further_count; i++) {
-        further[i]->is_entered |= starts_with(further[i]->record, LINK_MODE); /* against cycles */
-        fetch(c, arena_format(c->git.arena, "%s%s", r->place, further[i]->path), wish);
-    }
+    fetch_files(c, r, files, count);
 }
 
 /* Resolves one name after the other, as the file system will do. */
@@ -277,7 +283,7 @@ static void fetch(struct revision_copy *c, const char *path, struct wish wish)
         if (*name == '\0' || strcmp(name, ".") == 0)
             continue;
         if (strcmp(name, "..") == 0) {
-            if (*here == '\0')
+            if (*here == '\0' || ++wish.detours > DETOURS_MAX)
                 return;
             const char *parent = bases_folder_of(arena, arena_text(arena, here, strlen(here) - 1));
             fetch(c, arena_format(arena, "%s%s", parent, path), wish);
@@ -300,18 +306,18 @@ static void fetch(struct revision_copy *c, const char *path, struct wish wish)
             return;
         }
     }
-    if (!c->git.failure->set)
+    if (!c->git.failure->set && wish.of_folder != NO_FILES)
         fetch_folder(c, r, here + strlen(r->place), wish);
 }
 
 void copy_fetch(struct revision_copy *copy, const char *path)
 {
-    fetch(copy, path, (struct wish){.only_yaml = false});
+    fetch(copy, path, (struct wish){.of_folder = ALL_FILES});
 }
 
 void copy_fetch_yaml(struct revision_copy *copy, const char *path)
 {
-    fetch(copy, path, (struct wish){.only_yaml = true});
+    fetch(copy, path, (struct wish){.of_folder = YAML_FILES});
 }
 
 void copy_fetch_all(struct revision_copy *copy, struct git_lines paths)
@@ -323,10 +329,7 @@ void copy_fetch_all(struct revision_copy *copy, struct git_lines paths)
         if (e != NULL && !starts_with(e->record, SUBMODULE_MODE))
             ARRAY_APPEND(copy->git.arena, wanted, count, e);
     }
-    check_out(copy, copy->repository, wanted, count);
-    for (size_t i = 0; i < count; i++)
-        if (starts_with(wanted[i]->record, LINK_MODE))
-            copy_fetch_yaml(copy, wanted[i]->path);
+    fetch_files(copy, copy->repository, wanted, count);
 }
 
 bool copy_open(struct revision_copy *copy, struct git git, const struct revision *revision)

@@ -1,5 +1,5 @@
 /* A folder that gets the files of a git revision as they are needed. It has what a checkout would
- * have: unlike `git archive`, it ignores `export-ignore`, applies filters, and enters submodules. */
+ * have: unlike `git archive`, it ignores `export-ignore`, applies filters and enters submodules. */
 #ifndef CONCLAVE_SEARCH_AGAINST_COPY_H
 #define CONCLAVE_SEARCH_AGAINST_COPY_H
 
@@ -25,7 +25,7 @@ bool copy_open(struct revision_copy *copy, struct git git, const struct revision
 void copy_fetch(struct revision_copy *copy, const char *path);
 /* The same, but of a folder only the YAML files. */
 void copy_fetch_yaml(struct revision_copy *copy, const char *path);
-/* The same for many files, with few calls of git. */
+/* The same for many files outside submodules, with few calls of git. */
 void copy_fetch_all(struct revision_copy *copy, struct git_lines paths);
 
 /* The place in the copy for an absolute path into the checkout. Any other path stays. */

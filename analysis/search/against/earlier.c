@@ -226,7 +226,8 @@ bool earlier_find(struct arena *arena, const struct load_request *load, const ch
     if (!list_tests(arena, load, s.new, &files, failure))
         return false;
     for (size_t i = 0; i < files.count; i++) {
-        const struct partner_file file = {files.paths[i], .name = name_below(s.new, files.paths[i])};
+        const struct partner_file file
+            = {files.paths[i], .name = name_below(s.new, files.paths[i])};
         ARRAY_APPEND(arena, new->all, new->count, file);
         ARRAY_APPEND(arena, suite->tests, suite->count,
                      (struct test_versions){file.name, .files[SIDE_NEW] = file.path});

@@ -5,8 +5,8 @@
 #include "analysis/search/against/outcomes.h"
 #include "analysis/search/against/pair.h"
 
-/* The new side must be loaded. Sets the outcome's `old`, `old_error` and `has_new_faults`, and notes
- * removed variants in the suite. With OLD_DIFFERS, the old side is ready for pair_load().
+/* The new side must be loaded. Sets the outcome's `old`, `old_error` and `has_new_faults`, and
+ * notes removed variants in the suite. With OLD_DIFFERS, the old side is ready for pair_load().
  * Returns NULL; or, if the old version is lost, an error that says how to get it back. */
 const char *old_version_examine(struct suite_outcomes *suite, struct pair *pair,
                                 struct test_outcome *outcome);

@@ -95,8 +95,10 @@ const char *revision_find_untracked(struct git *g, const struct revision *revisi
     char real[PATH_MAX];
     if (realpath(path, real) == NULL)
         return NULL; /* a shipped scenario */
-    if (file_name_is_folder(real))
-        return find_untracked(g, revision->checkout, arena_format(g->arena, "%s/.", path));
+    if (file_name_is_folder(real)) {
+        const char *slash = path[strlen(path) - 1] == '/' ? "" : "/";
+        return find_untracked(g, revision->checkout, arena_format(g->arena, "%s%s.", path, slash));
+    }
     const char *untracked = find_untracked(g, revision->checkout, path);
     return untracked != NULL
                ? untracked

@@ -7,8 +7,8 @@
 
 /* `request.files` has a file or a folder as the new side, and a file, a folder or a git revision as
  * the old one. A test without a different, valid old version is only run. With
- * `sweep->leaves_seeds_open`, each test's `runs` counts. EXIT_USAGE if a new test has errors, or its
- * old version cannot be read; EXIT_FAILED if one got worse, has failed, or is undecided. */
+ * `sweep->leaves_seeds_open`, each test's `runs` counts. EXIT_USAGE if a new test has errors, or if
+ * its old version is lost; EXIT_FAILED if one got worse, has failed, or is undecided. */
 enum exit_status against_suite(const struct sweep_request *sweep, struct regression_request request,
                                const struct against_outputs *to);
 

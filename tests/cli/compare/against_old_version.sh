@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # against_old_version.sh CONCLAVE: `compare --against` finds the old version of each test, or says that it is lost.
 source "$(dirname "$0")/../../library"
+source "$(dirname "$0")/helpers/suites"
 needs git
 cd "$work"
 export GIT_CONFIG_GLOBAL=/dev/null GIT_CEILING_DIRECTORIES=$work
-source "$root/tests/cli/compare/suites"
 
 fresh() { # a repository with one test, which is not yet committed
     cd "$work" && rm -rf r && mkdir -p r/tests && cd r && git init -q -b main
@@ -68,6 +68,14 @@ fresh && test_file crash.yaml 'network: {latency: empirical(delays.txt)}' && com
 lost 'git does not track tests/delays.txt' tests --against HEAD
 fresh && sed -i s/base/bsae/ tests/crash.yaml && commit && test_file crash.yaml
 judged 0 passed/invalid tests --against HEAD
+
+# A folder can be there, and lack the file that matters.
+fresh && mkdir deploy && echo 'etcd.yml' >deploy/.gitignore && echo 'Rendered files' >deploy/README
+printf '%s\n' 'name: a' 'initial-cluster: a=http://a:2380,b=http://b:2380,c=http://c:2380' 'election-timeout: 500' >deploy/etcd.yml
+printf '%s\n' 'extends: deploy/' 'duration: 6s' >base.yaml && sed -i s/1s..1500ms/3s/ tests/crash.yaml && commit
+lost 'git does not track deploy/etcd.yml' tests --against HEAD
+git add -f deploy && commit && sed -i s/500/1000/ deploy/etcd.yml
+judged 1 worse/compared tests --against HEAD
 
 # ---- Links and absolute paths lead to the old files ----
 fresh && mkdir real && mv base.yaml real && ln -s real linked && ln -s "$PWD/linked/base.yaml" base.yaml && ln -s loop.yaml loop.yaml

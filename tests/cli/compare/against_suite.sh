@@ -1,12 +1,11 @@
 #!/usr/bin/env bash
 # against_suite.sh CONCLAVE: `compare --against` compares a suite with a folder, a file or a git revision.
 source "$(dirname "$0")/../../library"
+source "$(dirname "$0")/helpers/suites"
 needs git
 cd "$work"
 mkdir temporary
 export TMPDIR=$work/temporary GIT_CONFIG_GLOBAL=/dev/null GIT_CEILING_DIRECTORIES=$work
-
-source "$root/tests/cli/compare/suites"
 
 # ---- Folders and files ----
 mkdir -p new/tests && cd new

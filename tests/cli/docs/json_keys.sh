@@ -43,7 +43,7 @@ printed compare runs.db --against runs.db
 printed sweep quickstart --seeds 1..2 "${missed[@]}" --db missed.db
 printed compare missed.db --against missed.db
 printed compare quickstart --against quickstart --runs 2 --set network.loss=1%
-mkdir new old && cp "$root/scenarios/quickstart.yaml" new/added.yaml && cp new/added.yaml old/removed.yaml
+mkdir new old && cp "$root/scenarios/quickstart.yaml" new/kept.yaml && cp new/kept.yaml old/kept.yaml && cp new/kept.yaml old/removed.yaml
 printed compare new --against old --runs 2
 printed why quickstart --twin raft.pre_vote=true
 printed why quickstart --set network.loss=40%
