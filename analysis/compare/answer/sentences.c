@@ -195,7 +195,7 @@ static void tell_choice(const struct telling *t, uint32_t choice)
     const bool had_stalls = traits->has_hiccups || traits->pauses;
     if (t->standings[choice].shorter != GROUP_NONE && !had_stalls)
         telling_add_detail(
-            t, "No stalls were tested: a pause as long as the timeout deposes the leader.");
+            t, "No pauses were tested: a pause as long as the timeout deposes the leader.");
 }
 
 /* ---- No choice ------------------------------------------------------------------------------- */
