@@ -27,8 +27,7 @@ static void add_failed_runs(const struct failed_runs *f, struct suite_case *c)
     c->setup_failures += f->setup_failures;
 }
 
-/* Why the test fails, although no single run is to blame. */
-static const char *gap_lines(struct arena *arena, const struct checked_variant *v)
+const char *case_gap_lines(struct arena *arena, const struct checked_variant *v)
 {
     const struct untested *untested = &v->ledger->untested;
     if (untested_is_incomplete(untested))
@@ -55,7 +54,7 @@ static void describe_failure(const struct run_sums *sums, struct suite_case *c)
     if (checks->is_untested && (c->runs == 1 || untested_misses_too_often(&sums->ledger->untested)))
         add_failed_runs(&sums->doubtful, c);
     if (checks->is_untested)
-        blame_all(sums, gap_lines(sums->arena, checks->variants), c);
+        blame_all(sums, case_gap_lines(sums->arena, checks->variants), c);
     const enum objective_result worst = objectives_worst(checks->objectives);
     if (worst != OBJECTIVE_PASS && worst != OBJECTIVE_FAIL && !checks->skips_objectives)
         blame_all(sums, "An objective is undecided.\n", c);

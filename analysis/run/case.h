@@ -15,4 +15,7 @@ void case_describe_variants(const struct series *series, const struct run_reques
 /* Adds a check for each of them. */
 void case_add_variants(const struct suite_case *c, struct run_verdict *verdict);
 
+/* Why an untested variant fails, although no single run is to blame; a sentence in each line. */
+const char *case_gap_lines(struct arena *arena, const struct checked_variant *variant);
+
 #endif

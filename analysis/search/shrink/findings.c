@@ -210,7 +210,7 @@ bool findings_tell(FILE *out, const struct shrinker *s, const struct run_record 
 
 static bool confirms(const struct trial_sums *with)
 {
-    return with->runs > 0 && with->matches == 0 && !with->fails
+    return with->runs > 0 && with->matches == 0 && with->failure == NULL
            && with->flawed <= with->runs / FLAWED_ONE_IN;
 }
 
@@ -244,6 +244,7 @@ void findings_tell_fix(struct shrink_job *j)
                                       j->passable != NULL ? j->passable : j->text,
                                       shrink_job_fix(j, j->text),
                                       .judges = j->request->as_test,
+                                      .arena = &j->arena,
                                       .progress = &j->progress};
     const char *sentences = j->advice != NULL ? run_advice_sentences(j->advice) : NULL;
     const bool has_change = file.changes.count > 0;

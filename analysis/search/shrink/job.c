@@ -8,6 +8,7 @@ bool shrink_job_run(struct shrink_job *j, struct shrink_trial trial, struct tria
     trial.original = j->scenario;
     trial.goal = &j->goal;
     trial.path = j->path;
+    trial.arena = &j->arena;
     trial.progress = &j->progress;
     *sums = (struct trial_sums){0};
     const bool good = !j->failure.set && shrink_trial_run(&trial, sums, &j->failure);
@@ -21,7 +22,6 @@ bool shrink_job_run_with_limits(struct shrink_job *j, struct shrink_trial trial,
     if (j->limits.count > 0) {
         trial.text = own_limits_after(&j->limits, trial.text);
         trial.limits = &j->limits;
-        trial.judges = true;
     }
     return shrink_job_run(j, trial, sums);
 }

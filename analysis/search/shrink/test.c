@@ -73,7 +73,7 @@ static bool counterfactual_passes(struct shrink_test *t, const char *text, struc
     trial.changes = t->job->counterfactual;
     trial.judges = true;
     return t->job->counterfactual.count == 0
-           || (shrink_job_run(t->job, trial, with) && !with->fails);
+           || (shrink_job_run(t->job, trial, with) && with->failure == NULL);
 }
 
 static void tell_step(const struct shrink_test *t, const char *what)
@@ -409,18 +409,28 @@ static void write_test(struct shrink_test *t)
     tell_own_limits(t, results);
 }
 
+static const char *refusal_of_counterfactual(struct shrink_job *j, const struct trial_sums *with)
+{
+    if (with->matches > 0 || with->failure == NULL)
+        return COUNTERFACTUAL_FAILS;
+    return arena_format(&j->arena,
+                        "the change of --twin solves the problem, but the test still fails: %s",
+                        with->failure);
+}
+
 /* Writes the test, and runs what it has written. */
 static void finish(struct shrink_test *t)
 {
     struct shrink_job *j = t->job;
-    struct trial_sums own = {0}, with;
+    struct trial_sums own = {0}, with = {0};
     write_test(t);
     struct shrink_trial trial = {.text = j->text};
     trial.judges = true;
-    if (interrupt_came() || !shrink_job_run(t->job, trial, &own) || !own.fails || own.matches == 0)
+    if (interrupt_came() || !shrink_job_run(t->job, trial, &own) || own.failure == NULL
+        || own.matches == 0)
         j->refusal = NOT_SHOWN;
     else if (!counterfactual_passes(t, j->passable != NULL ? j->passable : j->text, &with))
-        j->refusal = COUNTERFACTUAL_FAILS;
+        j->refusal = refusal_of_counterfactual(j, &with);
     if (j->refusal == NULL) {
         t->sums = own;
         likeness_tell(j->notes, &j->likeness);

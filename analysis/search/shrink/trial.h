@@ -25,9 +25,10 @@ struct shrink_trial {
     const char *path, *text; /* as for written_open() */
     struct changes changes;
     uint64_t matches_max, events_max; /* it ends with the run that reaches one of these */
-    bool judges;                      /* find `fails`, which takes longer */
+    bool judges;                      /* make all runs as `run` does, and find `failure` */
+    struct arena *arena;              /* with `judges`: it gets that text */
     struct progress *progress;
-    const struct own_limits *limits; /* with `judges`: the text has these; find their results */
+    const struct own_limits *limits; /* without `judges`: find the results of these in the text */
 };
 
 /* A match is a run that shows the problem. */
@@ -41,8 +42,8 @@ struct trial_sums {
     double elections;     /* summed over all runs */
     double uptime_min;
     struct run_costs costs;
-    bool lacks_witness; /* in some run; see goal_lacks_witness() */
-    bool fails;         /* `conclave run` would end with status 1 */
+    bool lacks_witness;  /* in some run; see goal_lacks_witness() */
+    const char *failure; /* why `conclave run` would end with status 1; or NULL */
     struct untested untested;
     const enum own_result *limits; /* one for each limit of the trial; or NULL */
 };
