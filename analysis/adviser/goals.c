@@ -12,8 +12,7 @@
 
 /* ---- The goals ------------------------------------------------------------------------------- */
 
-/* Whether the expression is false if each metric that has a best value has that value. */
-static bool needs_problem(struct arena *arena, const struct expression *expression)
+bool user_goal_needs_problem(struct arena *arena, const struct expression *expression)
 {
     struct metric_value *best = arena_array(arena, metric_count(), sizeof *best);
     for (uint32_t i = 0; i < metric_count(); i++) {
@@ -29,7 +28,7 @@ static bool needs_problem(struct arena *arena, const struct expression *expressi
 /* In `downtime.max > 1s and split_brain == 0`, only the first part states a problem. */
 static void add_expectation(struct user_goals *g, const struct expectation *e, uint32_t index)
 {
-    if (e->step > 0 || !needs_problem(g->arena, e->expression)) {
+    if (e->step > 0 || !user_goal_needs_problem(g->arena, e->expression)) {
         g->all[g->count++] = (struct user_goal){
             USER_EXPECTS, e->text, e->step == 0 ? e->expression : NULL, .index = index};
         return;
@@ -42,7 +41,7 @@ static void add_expectation(struct user_goals *g, const struct expectation *e, u
                   : arena_format(g->arena, "%.*s", (int) (p->end - p->begin), e->text + p->begin);
         g->all[g->count++]
             = (struct user_goal){USER_EXPECTS, text, p->expression, index,
-                                 .needs_problem = needs_problem(g->arena, p->expression)};
+                                 .needs_problem = user_goal_needs_problem(g->arena, p->expression)};
     }
 }
 

@@ -43,6 +43,9 @@ struct user_goals {
     struct arena *arena; /* has the goals and their results */
 };
 
+/* Whether the expression is false if each metric that has a best value has that value. */
+bool user_goal_needs_problem(struct arena *arena, const struct expression *expression);
+
 /* `sometimes:` is no goal, because no run fails for it. An expectation that is also required counts
  * once, as a requirement. */
 struct user_goals user_goals_of(const struct scenario *scenario, const struct goal_options *options,

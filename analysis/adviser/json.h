@@ -5,14 +5,16 @@
 
 #include "analysis/adviser/words.h"
 #include "analysis/base/json.h"
+#include "analysis/verdict/checks.h"
 
 /* Writes KEY=VALUE for each change into the open list. */
 void changes_write_set(struct json *j, struct advice_table *table,
                        const struct fix_changes *changes);
 
-/* Writes the list "goals". */
+/* Writes the list "goals". `checks` is the verdict of `run` on the candidate, or NULL. It decides
+ * each of its goals that no trial fails. */
 void candidate_write_goals(struct json *j, const struct advice_table *table,
-                           const struct candidate *candidate);
+                           const struct candidate *candidate, const struct checks *checks);
 
 /* Writes the keys "remains", which includes the problems of the scenario and the column, and
  * "tried". */

@@ -480,7 +480,7 @@ void run_advice_write_json(struct json *j, struct run_advice *a)
         json_end(j, ']');
         json_text(j, "verdict", label_of_choice(a));
         put_values(j, "figures", a, candidate);
-        candidate_write_goals(j, t, candidate);
+        candidate_write_goals(j, t, candidate, NULL);
         json_end(j, '}');
     }
     json_end(j, ']');

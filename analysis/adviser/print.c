@@ -98,10 +98,11 @@ void advice_add_verdict(struct advice_lines *lines, struct advice_table *t)
         return;
     const char *marks = marks_words(t, false), *risks = findings_words(t, rule_risks(t));
     const bool is_clean = *marks == '\0' && *risks == '\0';
-    advice_add_line(
-        lines, "Keep",
-        arena_format(&t->arena, "the settings: %s%s %s", passing_rate(t), what_was_tested(t),
-                     is_clean ? "give no reason to change them" : "show no misconfiguration"));
+    if (!lines->omits_keep)
+        advice_add_line(
+            lines, "Keep",
+            arena_format(&t->arena, "the settings: %s%s %s", passing_rate(t), what_was_tested(t),
+                         is_clean ? "give no reason to change them" : "show no misconfiguration"));
     advice_add_line(lines, "Risk", marks);
     advice_add_line(lines, "Risk", risks);
 }
@@ -148,6 +149,8 @@ static const char *rare_words(struct advice_table *t, const struct finding *f)
 static const char *reason_of_doubt(struct advice_table *t)
 {
     const char *open = open_goal(t, t->present);
+    if (t->objection != NULL)
+        return t->objection;
     if (t->fidelity > FIDELITY_OTHER_COUNTS)
         return fidelity_words(t);
     if (first_rare(t) != NULL)

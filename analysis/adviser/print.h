@@ -30,6 +30,7 @@ struct advice_lines {
     unsigned printed;     /* by advice_print_ahead() */
     /* the table omits the stress tests that the choice passes, except the more severe faults */
     bool is_brief;
+    bool omits_keep; /* the settings can stay, but the user must still act */
     const struct candidate *shorter; /* its column has that heading; or NULL */
     struct grid grid;
 };

@@ -142,6 +142,8 @@ struct advice_table {
     struct candidate *prompt_stop; /* `present` without its wind-down, if it is unsafe; or NULL */
     /* It removes the worst finding by undoing a setting that the choice leaves; or NULL. */
     struct candidate *undone;
+    /* Why the caller has replaced the verdict by ADVICE_CANNOT_TELL; or NULL. */
+    const char *objection;
     /* Results of table_add_adjustments(). */
     struct addition additions[ADDITIONS_MAX];
     unsigned addition_count;

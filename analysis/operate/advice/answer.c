@@ -7,6 +7,7 @@
 #include "analysis/adviser/candidates.h"
 #include "analysis/base/builder.h"
 #include "analysis/operate/advice/faults/words.h"
+#include "analysis/operate/advice/judge.h"
 #include "analysis/rate/words.h"
 #include "analysis/record/labels.h"
 #include "analysis/record/observed.h"
@@ -29,6 +30,11 @@ static const char *faults_words(struct adviser *a, uint8_t bits, bool with_times
 static uint8_t defects_among(const struct adviser *a, uint8_t bits)
 {
     return has_guessed_fault(a->scenario) ? 0 : bits & faults_defects(&a->faults, a->scenario);
+}
+
+bool adviser_needs_repair(const struct adviser *a)
+{
+    return defects_among(a, UINT8_MAX) != 0;
 }
 
 /* The user's own values that the candidate replaces. */
@@ -247,10 +253,16 @@ static bool answers_risk(const struct advice_table *t, const struct addition *on
 void adviser_add_answer(struct advice_lines *lines, struct adviser *a)
 {
     struct advice_table *t = &a->table;
+    const char *now = adviser_test_of(a, t->present).failure;
+    const char *changed = t->choice != t->present ? adviser_test_of(a, t->choice).failure : NULL;
+    advice_add_line(lines, "FAIL", now != NULL ? now : "");
+    lines->omits_keep = adviser_needs_repair(a);
     advice_add_verdict(lines, t);
     advice_add_line(lines, "See one", a->example != NULL ? a->example : "");
     add_causes(lines, a);
     advice_add_fix(lines, t);
+    if (changed != NULL)
+        advice_add_line(lines, "FAIL", arena_format(&t->arena, "with the change: %s", changed));
     for (const struct addition *one = t->additions; one < t->additions + t->addition_count; one++)
         if (answers_risk(t, one))
             advice_add_line(lines, "Option", addition_words(a, one));
@@ -263,6 +275,12 @@ void adviser_add_evidence(struct advice_lines *lines, struct adviser *a)
         add_grid(lines, a);
     advice_add_caveats(lines, &a->table);
     add_remarks(lines, a);
+}
+
+void adviser_add_reassurance(struct advice_lines *lines, const struct adviser *a)
+{
+    if (a->table.verdict == ADVICE_KEEP && adviser_needs_repair(a))
+        advice_add_line(lines, "Also", "the runs give no reason to change a setting");
 }
 
 void adviser_add_rejections(struct advice_lines *lines, struct adviser *a)

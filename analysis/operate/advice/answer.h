@@ -14,6 +14,11 @@ struct advice_lines adviser_lines(struct adviser *adviser);
 void adviser_add_answer(struct advice_lines *lines, struct adviser *adviser);
 void adviser_add_evidence(struct advice_lines *lines, struct adviser *adviser);
 
+/* Whether the scenario has a defect, such as a dead member. "Repair" then replaces "Keep". */
+bool adviser_needs_repair(const struct adviser *adviser);
+/* In that case, says that the settings can stay. */
+void adviser_add_reassurance(struct advice_lines *lines, const struct adviser *adviser);
+
 /* Says why the settings are kept, for each candidate of the table that looks better. */
 void adviser_add_rejections(struct advice_lines *lines, struct adviser *adviser);
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/operate/advice/judge.h"
 #include "analysis/record/observed.h"
 
 const char *review_next_line(const char **text, struct arena *arena)
@@ -48,6 +49,8 @@ static void write_no_problem(FILE *out, const struct review *r, const struct rev
                 review_input_notes_warn(input)
                     ? "notes"
                     : plural(input->warning_count, "warning", "warnings"));
+    else if (adviser_needs_repair(r->adviser))
+        fputs("no setting to change", out);
     else if (r->checklist.answers[CHECK_SPLIT_BRAIN] == ANSWER_NO)
         fputs("nothing to change, but split brain is possible", out);
     else
@@ -66,11 +69,15 @@ static bool write_problems(FILE *out, const struct review *r)
     uint64_t goals = 0;
     for (unsigned i = 0; i < t->finding_count; i++)
         goals |= symptom_of(t, &t->findings[i])->goal != NULL ? all & FINDING_BIT(i) : 0;
+    const struct test_verdict test = adviser_test_of(r->adviser, t->present);
     if (goals != 0)
         fprintf(out, "the settings fail `%s`", findings_words(t, goals));
+    else if (test.failure != NULL)
+        fputs(test.is_violated ? "the settings fail your test" : "your goals are not confirmed",
+              out);
     else
         fputs(unmet.text, out);
-    const bool fails_goal = goals != 0 || *unmet.text != '\0';
+    const bool fails_goal = goals != 0 || test.failure != NULL || *unmet.text != '\0';
     if (all != goals)
         fprintf(out, "%s%s", fails_goal ? "; " : "", findings_words(t, all & ~goals));
     return fails_goal || all != 0;

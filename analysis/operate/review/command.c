@@ -5,6 +5,7 @@
 #include "analysis/base/interrupt.h"
 #include "analysis/base/output.h"
 #include "analysis/base/text.h"
+#include "analysis/operate/advice/judge.h"
 #include "analysis/operate/review/misconfigured.h"
 #include "analysis/operate/review/page.h"
 #include "analysis/operate/survive/command.h"
@@ -73,7 +74,7 @@ static enum exit_status conclude(const struct review_request *request, const str
     }
     enum exit_status status = EXIT_WELL;
     for (unsigned i = 0; i < all->surveys.count && status == EXIT_WELL; i++)
-        status = survey_status(all->list[i].survey, all->list[i].verdict == REVIEW_CANNOT_TELL);
+        status = advice_status(&all->list[i].survey->verdict);
     return status;
 }
 

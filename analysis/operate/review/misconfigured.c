@@ -2,6 +2,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/text.h"
+#include "analysis/operate/advice/judge.h"
 #include "analysis/problems/misconfiguration.h"
 
 static const char untried[] = "No timeout fixes a misconfiguration, and Conclave cannot tell what "
@@ -88,6 +89,7 @@ static void json_variant(struct json *j, const struct reviews *all, const struct
               arena_format(r->arena, "%s%s\n", sentences_of(all, &all->input.misconfigurations),
                            untried));
     json_bool(j, "complete", false);
+    advice_put_verdict(j, &r->survey->verdict);
     json_unsigned(j, "trials", 0);
     crash_write_json(j, &untried_crash);
     json_end(j, '}');

@@ -125,13 +125,15 @@ void reviews_print(const struct reviews *all, bool has_page)
 
 static void json_verdict(struct json *j, const struct reviews *all, const struct review *r)
 {
+    /* The table's verdict is older than the survey. */
+    const bool is_outdated = r->table->verdict == ADVICE_KEEP && r->survey->verdict.failure != NULL;
+    const enum advice_verdict ruling = is_outdated ? ADVICE_CANNOT_TELL : r->table->verdict;
     json_begin(j, NULL, '{');
     json_text(j, "variant", r->survey->name);
     json_text(j, "verdict", review_verdict_keys[r->verdict]);
     json_text(j, "headline", review_headline(r, &all->input));
     json_text(j, "question", r->question);
-    json_text(j, "ruling",
-              r->table->bench.ranges.count > 0 ? advice_verdict_keys[r->table->verdict] : NULL);
+    json_text(j, "ruling", r->table->bench.ranges.count > 0 ? advice_verdict_keys[ruling] : NULL);
     alert_rules_write_json(j, &r->alerts);
     json_end(j, '}');
 }

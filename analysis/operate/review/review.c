@@ -1,7 +1,8 @@
 #include "analysis/operate/review/review.h"
 
-#include "analysis/operate/advice/status.h"
+#include "analysis/operate/advice/judge.h"
 #include "analysis/operate/survive/answer.h"
+#include "analysis/operate/survive/command.h"
 
 #define KEY(name, key) key,
 const char *const review_verdict_keys[] = {REVIEW_VERDICTS(KEY)};
@@ -25,14 +26,15 @@ static enum review_verdict verdict_of(const struct review *r)
         return REVIEW_CANNOT_TELL;
     if (t->verdict == ADVICE_NO_FIX)
         return REVIEW_NO_FIX;
-    if (t->verdict == ADVICE_CANNOT_TELL && (!has_change || rule_unmet(t) != 0))
+    if (t->verdict == ADVICE_CANNOT_TELL
+        && (!has_change || rule_unmet(t) != 0 || t->objection != NULL))
         return REVIEW_CANNOT_TELL;
     if (leaves_problem(t, has_change))
         return budget_left_out(&r->adviser->budget, PART_FIXES) ? REVIEW_CANNOT_TELL
                                                                 : REVIEW_NO_FIX;
     if (has_change)
         return REVIEW_CHANGE;
-    const bool is_sound = survey_is_complete(v) && !v->is_unstable && survey_unmet(v) == 0;
+    const bool is_sound = survey_is_complete(v) && !v->is_unstable && v->verdict.failure == NULL;
     return is_sound && r->question == NULL ? REVIEW_NOTHING : REVIEW_CANNOT_TELL;
 }
 
@@ -56,15 +58,18 @@ bool review_make(struct review *review, const struct scenario *scenario, const c
         || !alert_rules_plan(&review->alerts, v, review->arena, failure))
         return false;
     if (only_alerts)
-        return true;
+        return survey_judge(v, failure);
     survey_add_columns(v);
     if (!checklist_try(review, failure) || !adviser_blame(v->adviser, true, failure)
         || !adviser_add_adjustments(v->adviser, failure) || !survey_retry_survived(v, failure)
-        || !adviser_measure_candidates(v->adviser, true, &v->crash, failure))
+        || !adviser_measure_candidates(v->adviser, true, &v->crash, failure)
+        || !survey_judge(v, failure))
         return false;
     checklist_answer(review);
     changes_list(review);
     review->verdict = verdict_of(review);
+    if (review->verdict == REVIEW_CANNOT_TELL)
+        adviser_doubt(v->adviser, review->table->present, &v->verdict);
     return true;
 }
 

@@ -4,7 +4,7 @@
 #include "analysis/base/interrupt.h"
 #include "analysis/base/output.h"
 #include "analysis/base/text.h"
-#include "analysis/operate/advice/status.h"
+#include "analysis/operate/advice/judge.h"
 #include "analysis/operate/survive/answer.h"
 #include "analysis/plot/plot.h"
 #include "analysis/runner/warnings.h"
@@ -36,15 +36,23 @@ bool surveys_fit(const struct plan *plan, const char *command, struct failure *f
     return true;
 }
 
-enum exit_status survey_status(const struct survey *survey, bool is_unsure)
+bool survey_judge(struct survey *v, struct failure *failure)
 {
-    (void) fflush(text_out());
-    if (problems_have(&survey->problems, PROBLEM_VIOLATION))
-        return cli_fail(EXIT_FAILED, "a trial violated an invariant");
-    if (survey_unmet(survey) > 0)
-        return cli_fail(EXIT_FAILED, "%s", answer_unmet(survey).text);
-    return advice_status(survey->adviser, survey->adviser->table.present,
-                         is_unsure || survey->is_unstable || survey->is_undecided);
+    struct adviser *a = v->adviser;
+    const struct candidate *present = a->table.present;
+    const bool is_unsure = v->is_unstable || v->is_undecided;
+    if (present != NULL && !adviser_judge(a, present, &v->verdict, failure))
+        return false;
+    if (problems_have(&v->problems, PROBLEM_VIOLATION))
+        v->verdict = (struct test_verdict){"a trial violated an invariant", .is_violated = true};
+    else if (survey_unmet(v) > 0)
+        v->verdict = (struct test_verdict){arena_format(v->arena, "%s", answer_unmet(v).text),
+                                           .is_violated = true};
+    else if (is_unsure && v->required.count > 0 && v->verdict.failure == NULL)
+        v->verdict.failure = "your goals were not tested in every failure";
+    else if (is_unsure || present == NULL || a->table.verdict == ADVICE_CANNOT_TELL)
+        adviser_doubt(a, present, &v->verdict);
+    return true;
 }
 
 /* Each variant takes seconds, so its text does not wait for the others. */
@@ -67,7 +75,7 @@ static enum exit_status conclude(const struct survive_request *request, const st
         surveys_print_comparison(all, request->markdown);
     enum exit_status status = EXIT_WELL;
     for (const struct survey *v = all->list; v < all->list + all->count && status == EXIT_WELL; v++)
-        status = survey_status(v, v->adviser->table.verdict == ADVICE_CANNOT_TELL);
+        status = advice_status(&v->verdict);
     return status;
 }
 
@@ -81,7 +89,8 @@ static bool survey_one(struct survey *survey, struct failure *failure)
     return adviser_blame(a, true, failure) && adviser_add_adjustments(a, failure)
            && survey_retry_survived(survey, failure)
            && (a->table.choice == a->table.present
-               || adviser_measure_candidates(a, false, &survey->crash, failure));
+               || adviser_measure_candidates(a, false, &survey->crash, failure))
+           && survey_judge(survey, failure);
 }
 
 static enum exit_status survey_all(const struct survive_request *request, const struct plan *plan,

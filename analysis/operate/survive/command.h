@@ -18,7 +18,7 @@ enum exit_status survive_scenario(const struct survive_request *request);
 
 /* Whether surveys can be made of these variants. False: *failure says why, and names `command`. */
 bool surveys_fit(const struct plan *plan, const char *command, struct failure *failure);
-/* As advice_status() for the present settings, and with the trials of the survey. */
-enum exit_status survey_status(const struct survey *survey, bool is_unsure);
+/* Sets the survey's verdict, after all trials. False: *failure says why. */
+bool survey_judge(struct survey *survey, struct failure *failure);
 
 #endif

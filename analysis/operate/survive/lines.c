@@ -246,8 +246,8 @@ struct advice_lines survey_lines(const struct survey *survey, const char *doubt)
     add_written(&lines, "FAIL", survey, write_unmet);
     if (survey->adviser->table.verdict == ADVICE_KEEP)
         add_late_problems(&lines, survey);
-    const bool may_reassure
-        = lines.count == 0 && !survey->is_unstable && survey_is_complete(survey);
+    const bool may_reassure = lines.count == 0 && survey->verdict.failure == NULL
+                              && !survey->is_unstable && survey_is_complete(survey);
     /* The table would mark the present settings as the choice. */
     const bool is_outdated
         = survey->adviser->table.verdict == ADVICE_KEEP && survey_problems(survey) != 0;
@@ -257,6 +257,8 @@ struct advice_lines survey_lines(const struct survey *survey, const char *doubt)
         if (i < advice.count && (may_reassure || strcmp(advice.all[i].label, "Keep") != 0))
             advice_add_line(&lines, advice.all[i].label, advice.all[i].text);
     }
+    if (may_reassure)
+        adviser_add_reassurance(&lines, survey->adviser);
     if (survey->adviser->request.ignores_faults
         && has_any_fault(survey->adviser->request.table.scenario))
         advice_add_line(&lines, "Untried",

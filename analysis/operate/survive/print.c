@@ -8,6 +8,7 @@
 #include "analysis/base/json.h"
 #include "analysis/base/markdown.h"
 #include "analysis/base/text.h"
+#include "analysis/operate/advice/judge.h"
 #include "analysis/problems/words.h"
 #include "analysis/runner/assumptions.h"
 #include "scenarios/language/text/wording.h"
@@ -266,6 +267,7 @@ static void json_answer(const struct printer *p, struct json *j)
     json_bool(j, "complete",
               p->survey->case_count > 0
                   && !budget_left_out(&p->survey->adviser->budget, PART_FAILURES));
+    advice_put_verdict(j, &p->survey->verdict);
     json_unsigned(j, "trials", p->survey->problems.runs);
     crash_write_json(j, &p->survey->crash);
     json_text(j, "crash_error", answer_crash_error(p->survey));

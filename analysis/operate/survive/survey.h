@@ -22,6 +22,7 @@ struct survey {
     struct crash crash;
     struct tolerance tolerance;
     bool stops_writes[STALL_TYPE_COUNT]; /* only if the leader outlasts the longest stall */
+    struct test_verdict verdict;         /* on the present settings; it is the exit status */
 };
 
 /* A function with a `failure` returns false if *failure says why. */

@@ -14,7 +14,7 @@ struct tune_command_request {
     bool json, quiet;
 };
 
-/* EXIT_FAILED: the settings that it recommends fail; see advice/status.h. */
+/* EXIT_FAILED: the settings that it recommends fail; see advice/judge.h. */
 enum exit_status tune_scenario(const struct tune_command_request *request);
 
 #endif

@@ -42,9 +42,10 @@ bool tune_store(struct tune *t, struct store *store, uint64_t *runs, struct fail
         = table->verdict == ADVICE_CHANGE
               ? arena_format(&table->arena, "Choose %s", candidate_name(table, t->best))
               : arena_format(&table->arena, "%s: %s", last->label, last->text);
+    const bool keeps = table->verdict == ADVICE_KEEP && !t->lines.omits_keep;
     const struct stored_advice advice
         = {t->answer, t->best != NULL ? candidate_name(table, t->best) : NULL,
-           table->verdict == ADVICE_KEEP ? "Keep the settings" : headline,
+           keeps ? "Keep the settings" : headline,
            advice_verdict_keys[table->verdict]};
     /* The first variant is the baseline of a report. */
     bool good = store_begin(store, failure);

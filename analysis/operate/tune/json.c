@@ -2,6 +2,7 @@
 #include "analysis/operate/tune/tune.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "analysis/problems/misconfiguration.h"
 #include "analysis/problems/words.h"
@@ -75,8 +76,8 @@ static void put_candidate(struct json *j, struct tune *t, const struct candidate
     json_bool(j, "recommended", f->candidate == t->best);
     const bool is_calm = !f->is_measured || (f->elects && f->year.deposed == 0);
     json_bool(j, "allowed",
-              is_calm && !candidate_fails_rate(table, f->candidate)
-                  && advice_missed(table, f->candidate) == NULL);
+              is_calm && !candidate_fails_rate(table, f->candidate) && rule_measures_goals(table)
+                  && !adviser_rules_out(&t->adviser, f->candidate));
     json_text(j, "ignored_advice", vendor_advice_of(f->scenario, "if", &table->arena, NULL));
     const bool is_passed_over = adviser_passes_over(&t->adviser, f);
     json_text(j, "rejected",
@@ -102,8 +103,21 @@ static void put_requirement(struct json *j, const struct user_goal *goal, struct
     json_end(j, '}');
 }
 
-static void put_goals(struct json *j, struct advice_table *t, const struct candidate *candidate)
+/* An objective is that of `run`, unless a trial has failed it. */
+static struct objective_verdict objective_of(const struct objective_verdict *of_trials,
+                                             const struct checks *checks)
 {
+    for (size_t i = 0; checks != NULL && i < checks->objectives->count; i++)
+        if (of_trials->result != OBJECTIVE_FAIL
+            && strcmp(checks->objectives->all[i].text, of_trials->text) == 0)
+            return checks->objectives->all[i];
+    return *of_trials;
+}
+
+static void put_goals(struct json *j, struct adviser *a, const struct candidate *candidate)
+{
+    struct advice_table *t = &a->table;
+    const struct checks *checks = adviser_test_of(a, candidate).checks;
     const struct user_goals *goals = &t->bench.symptoms.goals;
     struct objective_verdicts objectives
         = {arena_array(&t->arena, goals->objectives.count + 1, sizeof *objectives.all), .count = 0};
@@ -117,11 +131,11 @@ static void put_goals(struct json *j, struct advice_table *t, const struct candi
         if (goal->kind == USER_REQUIRES)
             put_requirement(j, goal, result);
         if (goal->kind == USER_OBJECTIVE && goal->index < judged->count)
-            objectives.all[objectives.count++] = judged->all[goal->index];
+            objectives.all[objectives.count++] = objective_of(&judged->all[goal->index], checks);
     }
     json_end(j, ']');
     objectives_put(j, &objectives);
-    candidate_write_goals(j, t, candidate);
+    candidate_write_goals(j, t, candidate, checks);
     json_begin(j, "set", '[');
     changes_write_set(j, t, &candidate->changes);
     json_end(j, ']');
@@ -187,7 +201,8 @@ void tune_print_json(struct tune *t, FILE *out)
     json_text(&j, "answer", t->answer);
     json_text(&j, "notes", t->notes);
     put_change(&j, &t->rollout, &table->arena);
-    json_bool(&j, "found", t->best != NULL);
+    json_bool(&j, "found", t->best != NULL && !adviser_rules_out(a, t->best));
+    advice_put_verdict(&j, &t->verdict);
     json_bool(&j, "kills_leaders", t->kills.count > 0);
     json_unsigned(&j, "runs", table->bench.runs + a->runs);
     json_text(&j, "ruling", advice_verdict_keys[table->verdict]);
@@ -198,7 +213,7 @@ void tune_print_json(struct tune *t, FILE *out)
     json_begin(&j, "untried", '[');
     adviser_write_untried(&j, a, NULL);
     json_end(&j, ']');
-    put_goals(&j, table, t->best != NULL ? t->best : table->present);
+    put_goals(&j, a, t->best != NULL ? t->best : table->present);
     put_fixes(&j, table);
     json_begin(&j, "faster", '[');
     if (a->option != NULL)

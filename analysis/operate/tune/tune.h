@@ -3,8 +3,8 @@
 #define CONCLAVE_OPERATE_TUNE_TUNE_H
 
 #include "analysis/operate/advice/answer.h"
+#include "analysis/operate/advice/judge.h"
 #include "analysis/operate/advice/rollout.h"
-#include "analysis/operate/advice/status.h"
 #include "analysis/record/observed.h"
 #include "analysis/runner/assumptions.h"
 #include "analysis/store/writer.h"
@@ -34,6 +34,7 @@ struct tune {
     /* The settings to apply: the choice, or the present ones. NULL: no candidate meets the
      * goals. */
     const struct candidate *best;
+    struct test_verdict verdict;     /* on `best`, or else on the choice; it is the exit status */
     const struct problems *problems; /* of the scenario as written, with the present settings */
     struct advice_lines lines;
     const char *answer, *notes; /* the lines above and below the table, as sentences */
