@@ -10,20 +10,25 @@ void changes_write_set(struct json *j, struct advice_table *t, const struct fix_
         json_text(j, NULL, arena_format(&t->arena, "%s=%s", o->key, o->value));
 }
 
+/* The trials can have more runs than the test, and a pass rests on those too. */
+static void take_outcome(struct goal_result *result, bool passes, uint64_t runs)
+{
+    result->state = passes ? GOAL_HOLDS : GOAL_FAILS;
+    result->runs = passes && result->runs > runs ? result->runs : runs;
+}
+
 /* Changes nothing if the checks lack the goal. */
 static void take_checks(const struct checks *checks, const char *text, struct goal_result *result)
 {
     for (size_t i = 0; i < checks->expectation_count; i++) {
         const struct checked_goal *own = &checks->expectations[i].all;
         if (own->kind == EXPECTED_ALWAYS && strcmp(own->text, text) == 0)
-            *result = (struct goal_result){own->result == CHECK_PASSED ? GOAL_HOLDS : GOAL_FAILS,
-                                           .runs = tally_judged(&own->tally)};
+            take_outcome(result, own->result == CHECK_PASSED, tally_judged(&own->tally));
     }
     for (size_t i = 0; i < checks->objectives->count; i++) {
         const struct objective_verdict *own = &checks->objectives->all[i];
         if (strcmp(own->text, text) == 0)
-            *result = (struct goal_result){own->result == OBJECTIVE_PASS ? GOAL_HOLDS : GOAL_FAILS,
-                                           .runs = own->runs};
+            take_outcome(result, own->result == OBJECTIVE_PASS, own->runs);
     }
 }
 
@@ -35,11 +40,8 @@ void candidate_write_goals(struct json *j, const struct advice_table *t,
     for (unsigned i = 0; i < goals->count; i++) {
         unsigned column;
         struct goal_result result = rule_goal_result(t, candidate, i, &column);
-        const struct goal_result of_trials = result;
         if (checks != NULL && result.state != GOAL_FAILS)
             take_checks(checks, goals->all[i].text, &result);
-        if (result.state == of_trials.state && result.runs < of_trials.runs)
-            result.runs = of_trials.runs;
         json_begin(j, NULL, '{');
         json_text(j, "goal", goals->all[i].text);
         json_bool(j, "met", result.state == GOAL_HOLDS);

@@ -191,7 +191,8 @@ static void list_expectation(struct goal_list *list, struct adviser *a, const st
     if (e->sometimes && c != a->table.present)
         is_whole &= !user_goal_needs_problem(&a->table.arena, e->expression);
     for (unsigned i = 0; i < goals->count; i++)
-        is_whole &= !is_part_of(&goals->all[i], file_of(a), index) || judge_of(a, c, i) == JUDGE_RUN;
+        if (is_part_of(&goals->all[i], file_of(a), index))
+            is_whole &= judge_of(a, c, i) == JUDGE_RUN;
     if (is_whole) {
         list_add(list, e->text, e->sometimes);
         return;

@@ -57,8 +57,8 @@ const struct command review_command = {
       "trade-off "
       "between stall tolerance and the cost of a crash, a production checklist, and procedures for "
       "manual recovery.\n"
-      "The exit status is 0 if the present settings meet every goal. Without goals, only a "
-      "violated invariant gives status 1.",
+      "The exit status is 0 if `run` passes the file, and no trial fails a goal. Without goals, "
+      "only a violated invariant gives status 1.",
     .example = "conclave review /etc/etcd/etcd.conf.yml -o review.html",
     .options = OPTIONS(
         TAKES_AS(option_output, "FILE", "write the report as .html or .md; - prints Markdown"),

@@ -91,8 +91,8 @@ const struct command tune_command = {
       "ask for a faster failover with a goal, --prefer or --vary. It keeps the goals that your "
       "settings meet, and never chooses "
       "values that the system refuses or that add a warning in `conclave check`.\n\n"
-      "The exit status is 0 if the recommended settings meet every goal, and violate no "
-      "invariant.\n\n"
+      "The exit status is 0 if `run` passes the file with the recommended settings, and no trial "
+      "fails a goal or violates an invariant.\n\n"
       "With --vary, a setting of a system needs no unit: etcd.election-timeout=500..2000. If the\n"
       "setting is a range, FROM..TO sets its lower end, and the upper end keeps its ratio to it.",
     .example = "conclave tune quickstart --ride-out 300ms -o tuned.yaml",

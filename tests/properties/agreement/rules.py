@@ -270,7 +270,7 @@ def survive_and_tune_agree(q: Inquiry) -> None:
     q.expect("survive and tune have the same crash", close(crash, tune.data["crash"]),
              f"{crash} is not {tune.data['crash']}", survive, tune)
     if crash is None:
-        calm = tune.data["answer"].startswith("Keep") or "stays_down" not in tune.harms()
+        calm = tune.data["ruling"] == "keep" or "stays_down" not in tune.harms()
         q.expect("tune is not calm if a crash leaves the cluster down", not calm,
                  f"it says: {tune.data['answer']}", survive, tune)
     else:

@@ -18,6 +18,7 @@ randomised=(
     'handovers  20    python3 -B tests/properties/handovers.py build/conclave SEEDS'
     'extends    300   python3 -B tests/properties/extends.py build/conclave SEEDS'
     'ways       20    python3 -B tests/properties/ways.py build/conclave SEEDS'
+    'statuses   8     python3 -B tests/properties/ways_advice.py build/conclave SEEDS'
     'advice     21    python3 -B tests/properties/advice.py build/conclave SEEDS'
     'agreement  10    ./bootstrap agreement SEEDS'
     'planted    2     ./bootstrap planted SEEDS'
