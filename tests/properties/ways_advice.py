@@ -20,7 +20,7 @@ LONGER_TIMEOUT = "raft.election_timeout=600ms..900ms"
 FAULTS: list[list[Json]] = [
     [{"at": "1s..2s", "crash": "leader"}],
     [{"at": "1s..2s", "for": "250ms", "pause": "leader"}],
-    [{"at": "1s..2s", "for": "exponential(25ms)", "pause": "leader"}],
+    [{"at": "1s..2s", "for": "exponential(18ms)", "pause": "leader"}],
     [{"at": "1s..2s", "for": "exponential(60ms)", "isolate": "leader"}],
     [{"at": "1s", "for": "1s", "crash": "n1"}, {"at": "1500ms..2030ms", "for": "100ms", "crash": "n1"}],  # it often misses
     [{"at": "1s..2s", "for": "250ms", "pause": "leader"}, {"at": "1s", "when": "any campaigns", "for": "10ms", "pause": "it"}],

@@ -297,11 +297,11 @@ bool adviser_rules_out(const struct adviser *a, const struct candidate *candidat
 void adviser_doubt(const struct adviser *a, const struct candidate *candidate,
                    struct test_verdict *verdict)
 {
-    bool rests_on_trials
-        = candidate == NULL ? advice_has_goals(&a->request) : a->request.min_tolerance > 0;
-    for (unsigned i = 0; candidate != NULL && i < a->table.bench.symptoms.goals.count; i++)
-        rests_on_trials |= judge_of(a, candidate, i) == JUDGE_TRIALS;
-    if (rests_on_trials && verdict->failure == NULL)
+    const bool fits_cluster = candidate != NULL && a->table.fidelity <= FIDELITY_OTHER_COUNTS;
+    bool is_open = fits_cluster ? a->request.min_tolerance > 0 : advice_has_goals(&a->request);
+    for (unsigned i = 0; fits_cluster && i < a->table.bench.symptoms.goals.count; i++)
+        is_open |= judge_of(a, candidate, i) == JUDGE_TRIALS;
+    if (is_open && verdict->failure == NULL)
         verdict->failure = "cannot tell whether the cluster meets your goals";
 }
 

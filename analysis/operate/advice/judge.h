@@ -22,8 +22,8 @@ bool adviser_rules_out(const struct adviser *adviser, const struct candidate *ca
 struct test_verdict adviser_test_of(const struct adviser *adviser,
                                     const struct candidate *candidate);
 
-/* For the answer "cannot tell": fails a verdict that passes, if `run` has not judged every goal.
- * `candidate` is NULL if the adviser has not run. */
+/* For the answer "cannot tell": fails a verdict that passes, if `run` has not judged every goal,
+ * or the scenario may not be the user's cluster. `candidate` is NULL if the adviser has not run. */
 void adviser_doubt(const struct adviser *adviser, const struct candidate *candidate,
                    struct test_verdict *verdict);
 
