@@ -53,8 +53,9 @@ for fault in '{every: 20s, for: 1h, isolate: leader}' '{every: 5s, for: 10s, iso
     is ruling no_cure
 done
 # The end of the run cuts off random faults, too. The lease must outlast them, and not only the run.
+# `run` does not count a fault that the end cuts off, or that never comes, as tested.
 for faults in 'chaos={faults: 1, kinds: [isolate], for: 2m..2m}' 'hiccups=[{pause: all, every: "exponential(1h)", for: 2m}]'; do
-    ends_with 0 tune s.yaml --set 'faults=[]' --set "$faults" --json
+    ends_with 1 tune s.yaml --set 'faults=[]' --set "$faults" --json && is ruling choose
     is 'cures[0].settings[0].key' kubernetes.leader-elect-lease-duration
     holds "CAST(j ->> '\$.cures[0].settings[0].value' AS INTEGER) > 120"
 done
