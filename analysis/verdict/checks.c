@@ -145,22 +145,21 @@ static enum check_result judge_goals(struct arena *arena, struct checks *c, stru
     return worst;
 }
 
-bool checks_goal_needs_downtime(struct arena *arena, const char *goal)
+bool checks_goal_needs_downtime(const char *goal)
 {
     const unsigned outages = ABOUT_START | ABOUT_OUTAGES | ABOUT_ANY_OUTAGE | ABOUT_WRITE_OUTAGES
                              | ABOUT_STUCK_CLUSTER;
-    (void) arena;
     return goal_needs_problem(goal, outages) || goal_allows_staying_down(goal);
 }
 
-static bool expects_downtime(struct arena *arena, const struct checks *c, uint32_t variant)
+static bool expects_downtime(const struct checks *c, uint32_t variant)
 {
     const struct ledger *ledger = c->variants[variant].ledger;
     bool expects = false;
     for (size_t i = 0; i < ledger->goal_count; i++)
-        expects |= checks_goal_needs_downtime(arena, ledger->goals[i].text);
+        expects |= checks_goal_needs_downtime(ledger->goals[i].text);
     for (size_t i = 0; i < c->objectives[variant].count; i++)
-        expects |= checks_goal_needs_downtime(arena, c->objectives[variant].all[i].text);
+        expects |= checks_goal_needs_downtime(c->objectives[variant].all[i].text);
     return expects;
 }
 
@@ -174,12 +173,12 @@ static bool has_only_rates(const struct checks *c, uint32_t variant)
     return all_are;
 }
 
-static bool has_gaps(struct arena *arena, const struct checks *c, uint32_t variant)
+static bool has_gaps(const struct checks *c, uint32_t variant)
 {
     struct untested u = c->variants[variant].ledger->untested;
     if (has_only_rates(c, variant))
         return configuration_note_exists(&u.configuration);
-    if (u.open + u.never_led > 0 && expects_downtime(arena, c, variant))
+    if (u.open + u.never_led > 0 && expects_downtime(c, variant))
         untested_drop_downtime(&u);
     if (c->rules.lacks_variants || c->rules.is_shard)
         untested_drop_shared(&u, NULL);
@@ -207,7 +206,7 @@ static void judge_variant(struct arena *arena, struct checks *c, struct distinct
     const bool fails = objective == OBJECTIVE_FAIL || v->breaks_invariants;
     v->has_failed = fails || v->ledger->limited > 0;
     v->has_goals = c->rules.is_compared || v->ledger->goal_count + c->objectives[variant].count > 0;
-    v->is_untested = v->has_gaps = v->has_goals && has_gaps(arena, c, variant);
+    v->is_untested = v->has_gaps = v->has_goals && has_gaps(c, variant);
     enum check_result result = judge_goals(arena, c, places, v);
     if (objective != OBJECTIVE_PASS || v->ledger->untested.ended_early > 0)
         result = worse(result, CHECK_UNDECIDED);

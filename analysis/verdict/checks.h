@@ -94,7 +94,7 @@ bool checks_read(struct database *database, const struct run_groups *groups,
 
 /* Whether the goal is false without downtime, or allows `stays_down` to be 1. A test with such a
  * goal may stay down. */
-bool checks_goal_needs_downtime(struct arena *arena, const char *goal);
+bool checks_goal_needs_downtime(const char *goal);
 
 /* Whether single runs are to blame for the goal, so that it has a first seed. */
 static inline bool checked_goal_blames_runs(const struct checked_goal *goal)

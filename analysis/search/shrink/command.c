@@ -69,7 +69,7 @@ static void take_result(struct shrink_job *j, struct shrinker *s)
     j->text = arena_format(&j->arena, "%s", has_best ? s->best.text : sketch_text(&s->sketch));
     /* `run` fails a cluster that stays down, unless the file expects that. */
     if (s->expects_problem && s->best.ends_in_outage
-        && !checks_goal_needs_downtime(&j->arena, s->sketch.expectation))
+        && !checks_goal_needs_downtime(s->sketch.expectation))
         j->text = arena_format(&j->arena, "%s  - downtime.total > 0s\n", j->text);
     j->size = size_of(j, s);
     j->is_cut = budget_is_spent(&j->budget);
