@@ -7,6 +7,7 @@
 #include "analysis/adviser/rule_parts.h"
 #include "analysis/adviser/thresholds.h"
 #include "analysis/problems/needed.h"
+#include "analysis/rate/everyday.h"
 #include "sim/assert.h"
 
 /* ---- Counts ---------------------------------------------------------------------------------- */
@@ -282,12 +283,11 @@ uint64_t rule_findings(const struct advice_table *t, enum finding_standing stand
     return bits;
 }
 
-/* Stalls under `hiccups` never end, so a fix that ignored them would only be followed by
- * another. */
+/* Recurring stalls never end, so a fix that ignored them would only be followed by another. */
 bool rule_storm_comes_first(const struct advice_table *t)
 {
     return fails(t, t->present, COLUMN_WRITTEN, SYMPTOM_STORM)
-           && t->bench.scenario->hiccup_count == 0 && !t->bench.limit.is_objective;
+           && !scenario_has_recurring_stalls(t->bench.scenario) && !t->bench.limit.is_objective;
 }
 
 bool rule_keeps_timeout(const struct advice_table *t)
