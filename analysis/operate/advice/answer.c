@@ -283,6 +283,13 @@ void adviser_add_reassurance(struct advice_lines *lines, const struct adviser *a
         advice_add_line(lines, "Also", "the runs give no reason to change a setting");
 }
 
+void adviser_add_budget_hint(struct advice_lines *lines, const struct adviser *a)
+{
+    advice_add_line(lines, "Untried",
+                    a->request.budget <= DAY ? "--budget 10d allows ten times the runs"
+                                             : "a larger --budget allows more runs");
+}
+
 void adviser_add_rejections(struct advice_lines *lines, struct adviser *a)
 {
     for (const struct candidate_values *f = a->shown; f != NULL && f < a->shown + a->shown_count;

@@ -19,6 +19,9 @@ bool adviser_needs_repair(const struct adviser *adviser);
 /* In that case, says that the settings can stay. */
 void adviser_add_reassurance(struct advice_lines *lines, const struct adviser *adviser);
 
+/* Says how to allow more runs. */
+void adviser_add_budget_hint(struct advice_lines *lines, const struct adviser *adviser);
+
 /* Says why the settings are kept, for each candidate of the table that looks better. */
 void adviser_add_rejections(struct advice_lines *lines, struct adviser *adviser);
 

@@ -264,7 +264,7 @@ struct advice_lines survey_lines(const struct survey *survey, const char *doubt)
         advice_add_line(&lines, "Untried",
                         "the scenario's own faults; `conclave review` runs them");
     if (survey->adviser->budget.untried != 0)
-        advice_add_line(&lines, "Untried", "--budget 10d allows ten times the runs");
+        adviser_add_budget_hint(&lines, survey->adviser);
     adviser_add_additions(&lines, survey->adviser);
     add_written(&lines, "Unsure", survey, write_instability);
     add_written(&lines, "Also", survey, write_survived);
