@@ -17,7 +17,7 @@
 
 #define LINK_MODE "120000 "
 #define SUBMODULE_MODE "160000 "
-#define DETOURS_MAX 128u    /* links and `..` on one path */
+#define REDIRECTS_MAX 128u  /* links and `..` on one path */
 #define PATHS_PER_CALL 200u /* so that the command line stays short */
 
 struct entry {
@@ -38,12 +38,12 @@ struct repository {
     size_t count;
 };
 
-struct wish {
+struct fetch_scope {
     enum { ALL_FILES, YAML_FILES, NO_FILES } of_folder;
-    unsigned detours; /* so far */
+    unsigned redirects; /* so far */
 };
 
-static void fetch(struct revision_copy *c, const char *path, struct wish wish);
+static void fetch(struct revision_copy *c, const char *path, struct fetch_scope scope);
 
 /* ---- Repositories ---------------------------------------------------------------------------- */
 
@@ -163,7 +163,7 @@ const char *copy_translate(const struct revision_copy *copy, const char *path)
 }
 
 /* The target of a copied link, from the top; NULL if it lies outside. An absolute link into the
- * checkout would lead to the new file, so it is bent into the copy. */
+ * checkout would lead to the new file, so it is redirected to the copy. */
 static const char *target_of(struct revision_copy *c, const char *path)
 {
     struct arena *arena = c->git.arena;
@@ -180,11 +180,11 @@ static const char *target_of(struct revision_copy *c, const char *path)
 }
 
 static void follow_link(struct revision_copy *c, const char *link, const char *rest,
-                        struct wish wish)
+                        struct fetch_scope scope)
 {
     const char *target = target_of(c, link);
-    if (target != NULL && ++wish.detours <= DETOURS_MAX)
-        fetch(c, arena_format(c->git.arena, "%s/%s", target, rest), wish);
+    if (target != NULL && ++scope.redirects <= REDIRECTS_MAX)
+        fetch(c, arena_format(c->git.arena, "%s/%s", target, rest), scope);
 }
 
 /* ---- Submodules ------------------------------------------------------------------------------ */
@@ -242,7 +242,7 @@ static void fetch_files(struct revision_copy *c, const struct repository *r, str
     for (size_t i = 0; i < count; i++)
         if (starts_with(files[i]->record, LINK_MODE))
             follow_link(c, arena_format(c->git.arena, "%s%s", r->place, files[i]->path), "",
-                        (struct wish){.of_folder = NO_FILES});
+                        (struct fetch_scope){.of_folder = NO_FILES});
 }
 
 static bool is_in_hidden_folder(const char *path)
@@ -255,7 +255,7 @@ static bool is_in_hidden_folder(const char *path)
 
 /* No reader of a folder follows its links to other folders. */
 static void fetch_folder(struct revision_copy *c, const struct repository *r, const char *folder,
-                         struct wish wish)
+                         struct fetch_scope scope)
 {
     struct arena *arena = c->git.arena;
     struct entry **files = NULL;
@@ -264,15 +264,15 @@ static void fetch_folder(struct revision_copy *c, const struct repository *r, co
         if (is_in_hidden_folder(e->path + strlen(folder)))
             continue;
         if (starts_with(e->record, SUBMODULE_MODE))
-            fetch(c, arena_format(arena, "%s%s", r->place, e->path), wish);
-        else if (wish.of_folder == ALL_FILES || file_name_is_yaml(e->path))
+            fetch(c, arena_format(arena, "%s%s", r->place, e->path), scope);
+        else if (scope.of_folder == ALL_FILES || file_name_is_yaml(e->path))
             ARRAY_APPEND(arena, files, count, e);
     }
     fetch_files(c, r, files, count);
 }
 
 /* Resolves one name after the other, as the file system will do. */
-static void fetch(struct revision_copy *c, const char *path, struct wish wish)
+static void fetch(struct revision_copy *c, const char *path, struct fetch_scope scope)
 {
     struct arena *arena = c->git.arena;
     const struct repository *r = c->repository;
@@ -283,10 +283,10 @@ static void fetch(struct revision_copy *c, const char *path, struct wish wish)
         if (*name == '\0' || strcmp(name, ".") == 0)
             continue;
         if (strcmp(name, "..") == 0) {
-            if (*here == '\0' || ++wish.detours > DETOURS_MAX)
+            if (*here == '\0' || ++scope.redirects > REDIRECTS_MAX)
                 return;
             const char *parent = bases_folder_of(arena, arena_text(arena, here, strlen(here) - 1));
-            fetch(c, arena_format(arena, "%s%s", parent, path), wish);
+            fetch(c, arena_format(arena, "%s%s", parent, path), scope);
             return;
         }
         const char *whole = arena_format(arena, "%s%s", here, name);
@@ -299,25 +299,25 @@ static void fetch(struct revision_copy *c, const char *path, struct wish wish)
         } else if (!starts_with(e->record, SUBMODULE_MODE)) {
             check_out(c, r, &e, 1);
             if (starts_with(e->record, LINK_MODE))
-                follow_link(c, whole, path, wish);
+                follow_link(c, whole, path, scope);
             return;
         } else if ((r = enter_submodule(c, r, e)) == NULL) {
             c->lacking_submodule = whole;
             return;
         }
     }
-    if (!c->git.failure->set && wish.of_folder != NO_FILES)
-        fetch_folder(c, r, here + strlen(r->place), wish);
+    if (!c->git.failure->set && scope.of_folder != NO_FILES)
+        fetch_folder(c, r, here + strlen(r->place), scope);
 }
 
 void copy_fetch(struct revision_copy *copy, const char *path)
 {
-    fetch(copy, path, (struct wish){.of_folder = ALL_FILES});
+    fetch(copy, path, (struct fetch_scope){.of_folder = ALL_FILES});
 }
 
 void copy_fetch_yaml(struct revision_copy *copy, const char *path)
 {
-    fetch(copy, path, (struct wish){.of_folder = YAML_FILES});
+    fetch(copy, path, (struct fetch_scope){.of_folder = YAML_FILES});
 }
 
 void copy_fetch_all(struct revision_copy *copy, struct git_lines paths)

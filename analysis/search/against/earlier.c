@@ -98,7 +98,7 @@ static bool add_same_paths(struct search *s)
         const char *path = arena_format(s->arena, "%s/%s", s->root, t->name);
         old_files_forget_misses(files);
         (void) input_supply(path, path);
-        t->loss = old_files_lacking_submodule(files, s->arena);
+        t->missing = old_files_lacking_submodule(files, s->arena);
         if (partners_can_read(path))
             add_old(s, path, t->name);
         else
@@ -135,7 +135,7 @@ static bool match(struct search *s)
             continue;
         has_any = true;
         t->files[SIDE_OLD] = old->path;
-        t->loss = NULL;
+        t->missing = NULL;
         if (strcmp(file_name_of(old->path), file_name_of(t->name)) != 0)
             t->renamed_from = file_name_of(old->path);
     }
@@ -208,6 +208,12 @@ static bool search_revision(struct search *s, struct git git, const char *agains
     if (!add_same_paths(s))
         add_deleted(s);
     (void) match(s);
+    /* Such a test would be new in every commit. */
+    for (struct test_versions *t = s->suite->tests; t < s->suite->tests + s->suite->count; t++) {
+        const bool has_old = t->files[SIDE_OLD] != NULL && partners_can_read(t->files[SIDE_OLD]);
+        if (!has_old && revision_ignores(&git, t->files[SIDE_NEW]))
+            t->missing = "git ignores this test; commit it";
+    }
     return !failure->set;
 }
 

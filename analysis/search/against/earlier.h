@@ -10,7 +10,7 @@ struct test_versions {
     const char *name;              /* its path from the suite's folder */
     const char *files[SIDE_COUNT]; /* the old one is NULL if the test is new */
     const char *renamed_from;      /* the name of the old file, if that is another; or NULL */
-    const char *loss;              /* why it is unknown whether there is an old one; or NULL */
+    const char *missing;           /* why it is unknown whether there is an old one; or NULL */
 };
 
 /* It must not move while it is open. */

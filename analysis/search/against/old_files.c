@@ -49,7 +49,7 @@ void old_files_forget_misses(struct old_files *files)
     files->copy.lacking_submodule = NULL;
 }
 
-/* ---- Losses ---------------------------------------------------------------------------------- */
+/* ---- Missing files --------------------------------------------------------------------------- */
 
 const char *old_files_lacking_submodule(const struct old_files *files, struct arena *arena)
 {
@@ -64,15 +64,33 @@ const char *old_files_lacking_submodule(const struct old_files *files, struct ar
                         submodule, submodule);
 }
 
-/* A base that is a folder can lack files without a miss. NULL: git tracks all that counts. */
+/* The first untracked file that gives a value below `node`. *last has been found tracked. */
+static const char *find_untracked_source(struct old_files *files, const struct base *folder,
+                                         const struct yaml *node, const struct source **last)
+{
+    const char *untracked = NULL;
+    if (node->source != *last && node->source != folder->root->source) {
+        *last = node->source;
+        untracked = revision_find_untracked(&files->copy.git, &files->revision, (*last)->name);
+    }
+    for (uint32_t i = 0; untracked == NULL && i < node->count; i++)
+        untracked = find_untracked_source(files, folder, node->entries[i].value, last);
+    return untracked;
+}
+
+/* A base that is a folder can lack files without a miss, and even be valid without them. NULL: git
+ * tracks all that counts. */
 static const char *find_untracked(struct old_files *files, const struct scenario *new)
 {
     struct git *g = &files->copy.git;
     const char *untracked = NULL;
+    const struct source *last = NULL;
     const struct bases bases = scenario_bases(new);
-    for (uint32_t i = 0; untracked == NULL && i < bases.count; i++)
-        if (files->has_missed || bases.all[i].file == NULL)
-            untracked = revision_find_untracked(g, &files->revision, bases.all[i].name);
+    for (const struct base *b = bases.all; untracked == NULL && b < bases.all + bases.count; b++)
+        if (files->has_missed)
+            untracked = revision_find_untracked(g, &files->revision, b->name);
+        else if (b->file == NULL && b->root != NULL)
+            untracked = find_untracked_source(files, b, b->root, &last);
     for (const struct input_place *p = scenario_inputs(new);
          files->has_missed && untracked == NULL && p != NULL; p = p->next) {
         const char *folder = bases_folder_of(g->arena, p->owner);
@@ -84,7 +102,8 @@ static const char *find_untracked(struct old_files *files, const struct scenario
 
 /* If git tracks all files of the new test, the next commit has an old version. So this one has
  * added the file, or has corrected its name. A folder cannot tell that from an incomplete copy. */
-const char *old_files_loss(struct old_files *files, const struct scenario *new, struct arena *arena)
+const char *old_files_find_missing(struct old_files *files, const struct scenario *new,
+                                   struct arena *arena)
 {
     if (files->copy.top == NULL)
         return files->has_missed ? "the old folder needs its own bases and data files" : NULL;

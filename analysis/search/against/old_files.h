@@ -22,10 +22,10 @@ void old_files_close(struct old_files *files);
 /* Call this before an old test is loaded. */
 void old_files_forget_misses(struct old_files *files);
 
-/* After an old test has failed to load: how to supply the file that it lacks, as a clause. NULL if
- * the test itself was wrong, and the new one repairs it. `new` is one of its new scenarios. */
-const char *old_files_loss(struct old_files *files, const struct scenario *new,
-                           struct arena *arena);
+/* After an attempt to load an old test: how to supply the file that it lacks, as a clause. NULL if
+ * it lacks none, or was itself wrong. `new` is one of its new scenarios. */
+const char *old_files_find_missing(struct old_files *files, const struct scenario *new,
+                                   struct arena *arena);
 /* The same if a path has led into a submodule whose commit the clone lacks; or NULL. */
 const char *old_files_lacking_submodule(const struct old_files *files, struct arena *arena);
 

@@ -116,7 +116,7 @@ static struct text_list faults_of(struct arena *arena, const struct scenario *sc
     return (struct text_list){texts, count};
 }
 
-/* Only the settings are on trial, so the old ones get the new faults, if these fit all variants.
+/* Only the settings are compared, so the old ones get the new faults, if these fit all variants.
  * They do not if they name a new node, for example. Then each side keeps its own. */
 static void share_faults(struct examination *x, unsigned keys, const unsigned *variants,
                          unsigned count)
@@ -203,13 +203,16 @@ static const char *first_error(const struct examination *x)
     return text;
 }
 
-static const char *find_loss(const struct examination *x)
+static const char *find_missing(const struct examination *x)
 {
     for (unsigned v = 0; v < x->new->variant_count; v++) {
-        const char *loss
-            = old_files_loss(&x->suite->earlier.files, x->new->scenarios[v], x->suite->arena);
-        if (loss != NULL)
-            return arena_format(x->suite->arena, LOST ": %s (%s)", loss, first_error(x));
+        struct arena *arena = x->suite->arena;
+        const char *missing
+            = old_files_find_missing(&x->suite->earlier.files, x->new->scenarios[v], arena);
+        if (missing != NULL && x->wrong.count == 0)
+            return arena_format(arena, LOST ": %s", missing);
+        if (missing != NULL)
+            return arena_format(arena, LOST ": %s (%s)", missing, first_error(x));
     }
     return NULL;
 }
@@ -218,8 +221,8 @@ const char *old_version_examine(struct suite_outcomes *suite, struct pair *pair,
                                 struct test_outcome *outcome)
 {
     const struct test_versions *versions = &outcome->versions;
-    if (versions->loss != NULL)
-        return arena_format(suite->arena, LOST ": %s", versions->loss);
+    if (versions->missing != NULL)
+        return arena_format(suite->arena, LOST ": %s", versions->missing);
     outcome->old = OLD_MISSING;
     if (versions->files[SIDE_OLD] == NULL)
         return NULL;
@@ -231,10 +234,12 @@ const char *old_version_examine(struct suite_outcomes *suite, struct pair *pair,
         outcome->old = select_variants(&x);
     }
     const bool is_invalid = outcome->old == OLD_INVALID || x.wrong.count > 0;
-    const char *loss = is_invalid ? find_loss(&x) : NULL;
-    if (is_invalid && loss == NULL)
+    if (!is_invalid) /* share_faults() can miss a file that only the new faults read */
+        old_files_forget_misses(&suite->earlier.files);
+    const char *missing = find_missing(&x);
+    if (is_invalid && missing == NULL)
         outcome->old_error = first_error(&x);
     diagnostics_clear(&x.wrong);
     load_free(&x.old);
-    return loss;
+    return missing;
 }

@@ -74,7 +74,8 @@ static void judge_case(struct suite_outcomes *s, struct outcome_row *row,
         row->result = result;
     if (f != NULL && is_implied(f, metric_named_in(v, s->metric)))
         return;
-    const bool names_itself = f != NULL || strcmp(c->failure, STRICT_REASON) == 0;
+    const bool names_itself = f != NULL || strcmp(c->failure, STRICT_REASON) == 0
+                              || strcmp(c->name, JUNIT_UNTESTED) == 0;
     const char *words = names_itself ? arena_format(s->arena, "%s", c->failure)
                                      : arena_format(s->arena, "%s: %s", c->name, c->failure);
     check_list_add(&s->reasons, (struct check_line){c->is_undecided ? MARK_UNDECIDED : MARK_FAIL,

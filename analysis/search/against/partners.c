@@ -14,7 +14,8 @@
 
 /* Sums of setting_hash(); 0 if there is no such key. */
 struct digests {
-    uint64_t faults, hiccups;
+    uint64_t all, faults, hiccups;
+    uint64_t fault_keys; /* without their values */
 };
 
 /* What is compared of a file. */
@@ -33,13 +34,15 @@ struct profile {
 enum likeness {
     LIKE_NOTHING,
     LIKE_NO_FAULTS, /* neither has any, and the hiccups are equal */
+    LIKE_FAULT_KINDS, /* their times or targets differ */
     LIKE_FILE_NAME,
-    LIKE_PATH,
     LIKE_FAULTS,
+    LIKE_PATH,
+    LIKE_CONTENT, /* the same faults, and the same other keys in the file itself */
     LIKE_FAULTS_AND_PATH
 };
 
-struct couple {
+struct match {
     const struct profile *old, *new;
     enum likeness likeness;
     size_t shared_names; /* at the end of their paths */
@@ -58,9 +61,12 @@ static void add_to_digests(void *context, const char *key, const char *value)
 {
     static const char *const faults[] = {"faults", ADD_FAULTS_KEY, "chaos", "steps"};
     struct digests *digests = context;
+    digests->all += setting_hash(key, value);
     for (size_t i = 0; i < sizeof faults / sizeof *faults; i++)
-        if (key_lies_in(key, faults[i]))
+        if (key_lies_in(key, faults[i])) {
             digests->faults += setting_hash(key, value);
+            digests->fault_keys += setting_hash(key, "");
+        }
     if (key_lies_in(key, "hiccups"))
         digests->hiccups += setting_hash(key, value);
 }
@@ -116,7 +122,7 @@ static struct profile *profiles_of(struct arena *arena, struct partner_files fil
     return all;
 }
 
-/* ---- Couples --------------------------------------------------------------------------------- */
+/* ---- Matches --------------------------------------------------------------------------------- */
 
 static size_t count_shared_names(const char *a, const char *b)
 {
@@ -149,16 +155,20 @@ static bool have_same_faults(struct digests old, struct digests new)
 static enum likeness likeness_of(const struct profile *old, const struct profile *new)
 {
     const bool has_path = old->file->name != NULL && strcmp(old->file->name, new->file->name) == 0;
-    if (have_same_faults(old->own, new->own) || have_same_faults(old->whole, new->whole))
-        return has_path ? LIKE_FAULTS_AND_PATH : LIKE_FAULTS;
+    const bool has_same_faults
+        = have_same_faults(old->own, new->own) || have_same_faults(old->whole, new->whole);
     if (has_path)
-        return LIKE_PATH;
+        return has_same_faults ? LIKE_FAULTS_AND_PATH : LIKE_PATH;
+    if (has_same_faults)
+        return old->own.all == new->own.all ? LIKE_CONTENT : LIKE_FAULTS;
     if (!old->is_scenario || !new->is_scenario)
         return LIKE_NOTHING;
     if (count_shared_names(old->file->path, new->file->path) > 0)
         return LIKE_FILE_NAME;
     const bool has_faults = old->whole.faults != 0 || new->whole.faults != 0;
-    return !has_faults && old->whole.hiccups == new->whole.hiccups ? LIKE_NO_FAULTS : LIKE_NOTHING;
+    if (has_faults)
+        return old->whole.fault_keys == new->whole.fault_keys ? LIKE_FAULT_KINDS : LIKE_NOTHING;
+    return old->whole.hiccups == new->whole.hiccups ? LIKE_NO_FAULTS : LIKE_NOTHING;
 }
 
 static bool is_base(const struct profile *p, const struct profile *all, size_t count)
@@ -172,7 +182,7 @@ static bool is_base(const struct profile *p, const struct profile *all, size_t c
 
 static int best_first(const void *left, const void *right)
 {
-    const struct couple *a = left, *b = right;
+    const struct match *a = left, *b = right;
     if (a->likeness != b->likeness)
         return a->likeness > b->likeness ? -1 : 1;
     if (a->shared_names != b->shared_names)
@@ -184,9 +194,10 @@ static int best_first(const void *left, const void *right)
     return (a->old > b->old) - (a->old < b->old);
 }
 
-static void join(struct partner_file *old, struct partner_file *new)
+/* A test that keeps its path stays compared, even if the suite also has a copy of its old text. */
+static void join(struct partner_file *old, struct partner_file *new, enum likeness likeness)
 {
-    if (old->partner == NULL && new->partner == NULL) {
+    if (new->partner == NULL && (old->partner == NULL || likeness == LIKE_PATH)) {
         old->partner = new;
         new->partner = old;
     }
@@ -195,30 +206,30 @@ static void join(struct partner_file *old, struct partner_file *new)
 void partners_match(struct partner_files old, struct partner_files new)
 {
     struct arena arena = {0};
-    struct couple *couples = NULL;
+    struct match *matches = NULL;
     size_t count = 0;
     const struct profile *before = profiles_of(&arena, old), *now = profiles_of(&arena, new);
     /* Most tests keep their path and faults, and need no place in the list. */
     for (const struct profile *o = before; o < before + old.count; o++)
         for (const struct profile *n = now; n < now + new.count; n++)
             if (likeness_of(o, n) == LIKE_FAULTS_AND_PATH)
-                join(o->file, n->file);
+                join(o->file, n->file, LIKE_FAULTS_AND_PATH);
     for (const struct profile *o = before; o < before + old.count; o++)
         for (const struct profile *n = now; o->file->partner == NULL && n < now + new.count; n++) {
             const enum likeness likeness
                 = n->file->partner == NULL ? likeness_of(o, n) : LIKE_NOTHING;
-            /* A base has no faults, either, but is no earlier version of its tests. */
+            /* A base resembles its tests, but is no earlier version of them. */
             if (likeness == LIKE_NOTHING
-                || (likeness == LIKE_NO_FAULTS && is_base(o, before, old.count)))
+                || (likeness <= LIKE_FAULT_KINDS && is_base(o, before, old.count)))
                 continue;
             const size_t shared_names = count_shared_names(o->file->path, n->file->path);
-            ARRAY_APPEND(NULL, couples, count,
-                         (struct couple){o, n, likeness, shared_names, distance_of(o, n)});
+            ARRAY_APPEND(NULL, matches, count,
+                         (struct match){o, n, likeness, shared_names, distance_of(o, n)});
         }
     if (count > 0)
-        qsort(couples, count, sizeof *couples, best_first);
+        qsort(matches, count, sizeof *matches, best_first);
     for (size_t i = 0; i < count; i++)
-        join(couples[i].old->file, couples[i].new->file);
-    free(couples);
+        join(matches[i].old->file, matches[i].new->file, matches[i].likeness);
+    free(matches);
     arena_free(&arena);
 }

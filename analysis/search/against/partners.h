@@ -1,5 +1,5 @@
-/* Decides which old file is the earlier version of which test. A test is its faults: under any
- * name, the same faults are the same test. Otherwise its path decides, and then its file's name. */
+/* Decides which old file is the earlier version of which test. It is the file with the same
+ * content or path; otherwise one with the same faults, file name, or kinds of faults. */
 #ifndef CONCLAVE_SEARCH_AGAINST_PARTNERS_H
 #define CONCLAVE_SEARCH_AGAINST_PARTNERS_H
 
@@ -16,7 +16,7 @@ struct partner_files {
     size_t count;
 };
 
-/* Gives each file at most one partner. Among several with the same faults, the one with the most
+/* Gives each new file at most one partner. Among equally good ones, the one with the most
  * similar path and settings wins. Errors in the files are not reported. */
 void partners_match(struct partner_files old, struct partner_files new);
 

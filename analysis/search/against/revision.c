@@ -104,3 +104,10 @@ const char *revision_find_untracked(struct git *g, const struct revision *revisi
                ? untracked
                : find_untracked(g, revision->checkout, arena_format(g->arena, "%s", real));
 }
+
+bool revision_ignores(struct git *g, const char *path)
+{
+    char real[PATH_MAX];
+    return realpath(path, real) != NULL
+           && GIT(g, bases_folder_of(g->arena, real), "check-ignore", "--quiet", "--", real);
+}

@@ -22,4 +22,7 @@ bool revision_list_deleted(struct git *g, const struct revision *revision, struc
 const char *revision_find_untracked(struct git *g, const struct revision *revision,
                                     const char *path);
 
+/* Whether `.gitignore` keeps this file, or the target of this link, out of every commit. */
+bool revision_ignores(struct git *g, const char *path);
+
 #endif

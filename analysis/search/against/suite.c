@@ -183,12 +183,12 @@ static enum exit_status try_test(struct trial *t)
     }
     if (status != EXIT_WELL)
         return status;
-    const char *loss = old_version_examine(t->suite, &t->pair, &t->outcome);
+    const char *missing = old_version_examine(t->suite, &t->pair, &t->outcome);
     if (t->failure->set)
         return cli_fail_with(t->failure);
-    if (loss != NULL) {
-        (void) cli_fail(EXIT_USAGE, "%s: %s", t->outcome.versions.files[SIDE_NEW], loss);
-        outcomes_refuse(t->suite, &t->outcome, loss);
+    if (missing != NULL) {
+        (void) cli_fail(EXIT_USAGE, "%s: %s", t->outcome.versions.files[SIDE_NEW], missing);
+        outcomes_refuse(t->suite, &t->outcome, missing);
         return EXIT_WELL;
     }
     const bool is_compared = t->outcome.old == OLD_DIFFERS;

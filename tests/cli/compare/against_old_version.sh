@@ -25,7 +25,17 @@ git mv tests checks
 judged 1 worse/compared checks --against HEAD
 # Another test takes its name.
 fresh && commit && cp tests/crash.yaml tests/leader.yaml && sed -i s/leader/follower/ tests/crash.yaml && slow
-judged 1 'passed/missing worse/compared' tests --against HEAD
+judged 1 'passed/compared worse/compared' tests --against HEAD
+# A copy of its old text does not take the old version from a test that stays.
+fresh && commit && cp tests/crash.yaml tests/leader.yaml && sed -i s/1500ms/1600ms/ tests/crash.yaml
+test_file wan.yaml 'network: {latency: 100ms}'
+judged 0 'passed/other_faults passed/unchanged passed/missing' tests --against HEAD
+echo 'raft: {election_timeout: 600ms..1200ms}' >>tests/crash.yaml
+judged 1 'worse/compared passed/unchanged passed/missing' tests --against HEAD
+# The commit that renames it also moves its fault.
+fresh && commit && git mv tests/crash.yaml tests/leader.yaml && sed -i s/1500ms/1600ms/ tests/leader.yaml
+judged 0 passed/other_faults tests --against HEAD
+slow && judged 1 worse/compared tests --against HEAD
 # Among equal faults, the settings decide.
 fresh && test_file slow.yaml 'raft: {election_timeout: 400ms..800ms}' && commit
 git mv tests/crash.yaml tests/z.yaml && git mv tests/slow.yaml tests/a.yaml
@@ -68,14 +78,20 @@ fresh && test_file crash.yaml 'network: {latency: empirical(delays.txt)}' && com
 lost 'git does not track tests/delays.txt' tests --against HEAD
 fresh && sed -i s/base/bsae/ tests/crash.yaml && commit && test_file crash.yaml
 judged 0 passed/invalid tests --against HEAD
+fresh && echo tests/ >.gitignore && commit
+lost 'git ignores this test' tests --against HEAD
+mkdir links && ln -s ../tests/crash.yaml links && commit
+lost 'git ignores this test' links --against HEAD
 
 # A folder can be there, and lack the file that matters.
 fresh && mkdir deploy && echo 'etcd.yml' >deploy/.gitignore && echo 'Rendered files' >deploy/README
 printf '%s\n' 'name: a' 'initial-cluster: a=http://a:2380,b=http://b:2380,c=http://c:2380' 'election-timeout: 500' >deploy/etcd.yml
 printf '%s\n' 'extends: deploy/' 'duration: 6s' >base.yaml && sed -i s/1s..1500ms/3s/ tests/crash.yaml && commit
 lost 'git does not track deploy/etcd.yml' tests --against HEAD
-git add -f deploy && commit && sed -i s/500/1000/ deploy/etcd.yml
+git add -f deploy && commit && sed -i s/500/1000/ deploy/etcd.yml && echo 'secret' >deploy/peer.key
 judged 1 worse/compared tests --against HEAD
+sed -i /election-timeout/d deploy/etcd.yml && commit && echo 'ETCD_ELECTION_TIMEOUT=1000' >deploy/local.env
+lost 'git does not track deploy/local.env' tests --against HEAD
 
 # ---- Links and absolute paths lead to the old files ----
 fresh && mkdir real && mv base.yaml real && ln -s real linked && ln -s "$PWD/linked/base.yaml" base.yaml && ln -s loop.yaml loop.yaml
