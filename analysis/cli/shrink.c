@@ -1,5 +1,6 @@
 /* conclave shrink: finds a smaller scenario with the same problem as a given run. */
 #include "analysis/cli/requests.h"
+#include "analysis/runner/pool.h"
 #include "analysis/search/shrink/command.h"
 
 static const struct cli_option option_steps
@@ -24,6 +25,7 @@ static enum exit_status run(struct cli *cli)
     };
     if (request.extend && !request.as_test)
         return cli_fail(EXIT_USAGE, "--extend needs --as-test");
+    pool_set_cores((unsigned) cli_number_or(cli, &option_jobs, 0));
     return shrink_scenario(&request);
 }
 
@@ -68,7 +70,7 @@ const struct command shrink_command = {
     .example = "conclave shrink latency-storm --seed 5 --for 'storms > 0' -o small.yaml",
     .options
     = OPTIONS(TAKES(option_seed), TAKES(option_set), TAKES(option_variant), TAKES(option_condition),
-              TAKES(option_quiet),
+              TAKES(option_quiet), TAKES(option_jobs),
               TAKES_AS(option_output, "FILE", "write the smaller scenario to this YAML file"),
               TAKES_AS(option_twin, "KEY=VALUE",
                        "keep only what passes with this change, and fails without it; repeatable"),

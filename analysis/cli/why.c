@@ -1,6 +1,7 @@
 /* conclave why: finds the root cause of a problem or of an election. */
 #include "analysis/cli/requests.h"
 #include "analysis/explain/why/command.h"
+#include "analysis/runner/pool.h"
 
 static const struct cli_option option_outage
     = {"--outage", VALUE_NUMBER, FILE_NONE, "N",
@@ -35,6 +36,7 @@ static enum exit_status run(struct cli *cli)
         .all = cli_given(cli, &option_all),
         .json = cli_given(cli, &option_json),
     };
+    pool_set_cores((unsigned) cli_number_or(cli, &option_jobs, 0));
     return why_explain(&request);
 }
 
@@ -61,6 +63,7 @@ const struct command why_command = {
                  "the problem to explain, for example 'downtime.max > 1s'"),
         TAKES_AS(option_all, NULL, "append the causal chain, all causes and all stress tests"),
         TAKES(option_twin), TAKES(option_outage), TAKES(option_violation), TAKES(option_no_advice),
-        TAKES_AS(option_election, "N", "explain the N-th election of the run"), TAKES_PLUGINS),
+        TAKES_AS(option_election, "N", "explain the N-th election of the run"),
+        TAKES(option_jobs), TAKES_PLUGINS),
     .run = run,
 };

@@ -46,7 +46,7 @@ uses 0 run "${small[@]}" --seeds 1..2 --jobs 2 "${limits[@]}" --strict --junit r
 uses 0 run small.yaml --runs 2 --metric leader_changes --all
 with_own_code 0 replay own.db --run 1 --trace replay.trace --quiet
 with_own_code 0 why own.db --run 1 --outage 1 --no-advice --all
-uses 0 why "${small[@]}" --seed 7 --election 2 --twin raft.pre_vote=true --json
+uses 0 why "${small[@]}" --seed 7 --election 2 --twin raft.pre_vote=true --json --jobs 1
 uses 0 why small.yaml --for 'downtime.max > 1ms' --no-advice
 uses 0 why quorum-count --variant 'count 2' --violation 1 --no-advice
 with_own_code 0 timeline own.db --run 1 --from 2s --to 3s --format text
@@ -88,7 +88,7 @@ slow=(--for 'downtime.max > 600ms')
 uses 0 threshold "${small[@]}" --vary raft.election_timeout=150ms..900ms "${slow[@]}" --seeds 1..4 --level any --jobs 2 \
     --max-events 1000000 --json
 with_own_code 0 threshold "${lowest[@]}" --vary lowest.timeout=450ms..1s "${slow[@]}" --runs 4 --strict --quiet
-uses 0 shrink "${small[@]}" --seed 3 --for 'elections > 0' --twin 'faults=[]' --steps -o shrunk.yaml
+uses 0 shrink "${small[@]}" --seed 3 --for 'elections > 0' --twin 'faults=[]' --steps -o shrunk.yaml --jobs 1
 with_own_code 0 shrink "${lowest[@]}" --for 'elections > 0' --as-test --extend -o test.yaml --quiet
 uses 0 fuzz "${small[@]}" --runs 4 --seed 2 --jobs 1 -o bug.yaml --strict --junit fuzz.xml --json
 # Shard 1 of 2 does not have the one random run, which takes seconds with real processes.

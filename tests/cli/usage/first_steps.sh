@@ -36,7 +36,7 @@ done
 ends_with 0 help run && cp out help.txt
 ends_with 0 run -h && cmp out help.txt
 refuses 'name a stored run by its id' replay a.db --seed 7
-refuses 'no option --jobs; remove it' shrink scenario.yaml --jobs 2
+refuses 'no option --jobs; remove it' check scenario.yaml --jobs 2
 
 # ---- A suggestion resembles the word, and ends its sentence ----
 ends_with 0 run quickstart --db one.db
