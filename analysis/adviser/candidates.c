@@ -180,11 +180,16 @@ static void add_main_range(struct advice_table *t, struct reach reach)
         high = fmax(high, MUCH * MUCH * fmin(fmax(main->high, main->present), longest));
     }
     add_adjustment(t, adjustment_to_value(t, main, l->start));
-    add_range(t, main, low, high, true);
+    const size_t first = t->adjustment_count;
+    const double against_storm = reach.has_storm ? MUCH * fmax(main->high, main->present) : 0;
+    add_range(t, main, low, fmax(high, against_storm), true);
+    for (size_t i = first; i < t->adjustment_count; i++)
+        t->adjustments[i].is_for_storm = t->adjustments[i].size > high;
 }
 
 /* Aim: runs cannot show that real machines allow a shorter timeout, or that users bear a much
- * longer one. So only the user's own demands take the timeout there, whichever setting moves it. */
+ * longer one. So only the user's own demands, or a storm, take the timeout there, whichever setting
+ * moves it. */
 void adjustments_add_values(struct advice_table *t, struct reach reach)
 {
     const struct value_ranges *l = &t->bench.ranges;

@@ -142,6 +142,10 @@ static void count_scenario(const struct running *x, const struct run_record *rec
     struct count *counts = x->job->cell->counts;
     const struct election_causes causes = election_causes_of(record, bench->scenario);
     count_add(&counts[SYMPTOM_STORM], storms_of(bench, record));
+    for (uint32_t i = 0; i < record->result.storm_count; i++) {
+        x->job->cell->storm_rounds += record->result.storms[i].rounds;
+        x->job->cell->storm_wins += record->result.storms[i].won;
+    }
     count_add(&counts[SYMPTOM_STORE], (double) causes.of_store);
     if (x->counting.crash_at > 0)
         count_successor(x, record);

@@ -34,6 +34,8 @@ struct cell {
     bool lacks_store;        /* a run stays down because the store has lost its quorum */
     uint64_t digest;      /* of the first runs: it differs if a change has had any effect on them */
     struct count *counts; /* by symptom */
+    /* Of COLUMN_CHECK: by symptom, the warning with this candidate's values, or NULL. */
+    const char **warnings;
     struct problems problems;
     struct goal_sample goals;
     struct fix_changes set; /* with which `run` repeats the runs, besides the candidate's changes */
@@ -45,6 +47,7 @@ struct cell {
     /* Of the scenario and its variations: */
     struct untested untested;
     struct count unasked;               /* false failovers, also those that are left to the rate */
+    uint64_t storm_rounds, storm_wins;  /* of all runs: the rounds of storms, and those won */
     uint64_t marks[TOPIC_COUNT];        /* runs with this mark of the summary */
     uint64_t marked_seeds[TOPIC_COUNT]; /* of the first such run */
     uint64_t faults_met; /* bits for the first FAULT_BITS entries of `faults` that any run had */

@@ -34,9 +34,15 @@ static bool check(const struct cell_job *job, const struct column *column)
     struct warning warning;
     (void) column;
     advice_add(&list, job->scenario, true);
-    for (size_t i = 0; i < list.count; i++)
-        if (advice_warning(&list, i, &warning))
-            count_add(&counts[symptoms_of_warning(&bench->symptoms, &warning)], 1);
+    job->cell->warnings = arena_array(bench->arena, bench->symptoms.capacity, sizeof(const char *));
+    for (size_t i = 0; i < list.count; i++) {
+        if (!advice_warning(&list, i, &warning))
+            continue;
+        const unsigned symptom = symptoms_of_warning(&bench->symptoms, &warning);
+        if (counts[symptom].runs == 0)
+            job->cell->warnings[symptom] = arena_format(bench->arena, "%s", warning.words);
+        count_add(&counts[symptom], 1);
+    }
     advice_clear(&list);
     count_add(&counts[SYMPTOM_RANGE], value_ranges_have_absurd(&bench->ranges, job->scenario));
     count_add(&counts[SYMPTOM_HEARTBEAT],

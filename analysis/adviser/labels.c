@@ -111,12 +111,25 @@ uint64_t rule_unmet(const struct advice_table *t)
     return (asked & ~j.unchanged) == 0 ? asked : asked & unmet;
 }
 
+/* Aim: a storm in the place of an outage is no help. Only safety is worth a storm. */
+static bool only_adds_storm(const struct advice_table *t)
+{
+    EACH_FINDING (f, t)
+        if (f->standing == STANDING_ASKED && symptom_of(t, f)->rank == RANK_SAFETY)
+            return false;
+    const double is = cell_downtime(candidate_cell(t->choice, COLUMN_WRITTEN));
+    const double was = cell_downtime(candidate_cell(t->present, COLUMN_WRITTEN));
+    return rule_is_new(t, t->choice, COLUMN_WRITTEN, SYMPTOM_STORM) && COST_FACTOR * is > was;
+}
+
 /* Aim: fewer storms or elections are no answer to a goal, or to a problem of safety or recovery. */
 bool rule_choice_helps(const struct advice_table *t)
 {
     const uint64_t unmet = rule_unmet(t);
     if (unmet == 0 || t->request.preferred != NULL)
         return true;
+    if (only_adds_storm(t))
+        return false;
     const struct finding *worst = &t->findings[__builtin_ctzll(unmet)];
     const struct symptom *s = symptom_of(t, worst);
     if (s->rank > RANK_GOAL)

@@ -13,6 +13,7 @@
 #include "analysis/base/memory.h"
 #include "analysis/base/text.h"
 #include "analysis/record/origins.h"
+#include "scenarios/language/read/shuffle.h"
 #include "sim/assert.h"
 
 #define UNMARKED_REST 0.1   /* of the elections may remain with a fix, if the run has no mark */
@@ -24,6 +25,7 @@ struct run_advice {
     bool is_drawn;   /* nothing was searched, because the settings differ from seed to seed */
     bool fails_goal; /* the run does */
     bool has_false_failover; /* the same */
+    bool is_too_large;       /* nothing was searched, because the budget allows no run */
     enum problem_topic mark; /* the run's worst one; TOPIC_COUNT: it has none */
     struct budget budget;
     struct advice_table table;
@@ -82,7 +84,7 @@ static bool find(struct run_advice *a, const struct scenario *s, const struct go
     const bool is_server = origin != NULL && origin->is_server;
     if (is_scripted || is_server)
         return true;
-    a->is_drawn = scenario_draws(s);
+    a->is_drawn = scenario_draws(s) && !scenario_only_shuffles(s);
     if (a->is_drawn)
         return true;
     a->budget = budget_of(s, 0);
@@ -91,9 +93,10 @@ static bool find(struct run_advice *a, const struct scenario *s, const struct go
     /* The advice need not prove that the rate passes if the run is about something else. */
     const struct table_request request
         = {s, &a->budget, *goals, .only_looks_at_rate = !a->has_false_failover};
-    if (!table_open(&a->table, &request, failure))
+    if (!table_open(&a->table, &request, failure)
+        || !table_is_too_large(&a->table, &a->is_too_large, failure))
         return false;
-    a->has_table = a->table.adjustment_count + a->table.bench.ranges.count > 0;
+    a->has_table = !a->is_too_large && a->table.adjustment_count + a->table.bench.ranges.count > 0;
     return !a->has_table
            || ((table_choose(&a->table, failure) && table_sample_margins(&a->table, failure))
                && measure_crashes(a, failure));
@@ -186,7 +189,7 @@ static bool is_about_rate(const struct run_advice *a)
 static bool has_rare_mark(const struct run_advice *a)
 {
     const struct cell *cell = candidate_cell(a->table.present, COLUMN_WRITTEN);
-    return a->mark != TOPIC_COUNT && !is_about_rate(a)
+    return a->mark != TOPIC_COUNT && !is_about_rate(a) && cell->problems.runs > 0
            && (double) cell->marks[a->mark] <= NOISE_SHARE * (double) cell->problems.runs;
 }
 
@@ -312,7 +315,11 @@ void run_advice_print(FILE *out, struct run_advice *a)
     else if (a->is_drawn)
         advice_add_line(&lines, "Untried",
                         "fixes, because the search needs the same settings in every seed; "
-                        "remove `draw` or `priorities: shuffled`");
+                        "remove `draw` or the random topology");
+    else if (a->is_too_large)
+        advice_add_line(&lines, "Untried",
+                        "fixes, because one run has more events than the search allows; try fewer "
+                        "nodes, or `conclave tune --budget 10d`");
     else
         return;
     fputc('\n', out);

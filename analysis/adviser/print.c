@@ -385,11 +385,9 @@ const char *advice_longer_timeouts(struct advice_table *t, uint64_t findings)
     if (!allows_longer(t, longest->pace.size))
         return "";
     const struct tune_setting *setting = &l->all->setting;
-    const bool needs_goal = !l->is_limited && !t->reach.is_longer && leaves_unmet(t, SYMPTOM_STORM);
-    return arena_format(&t->arena, "longer timeouts (%s above %s); `tune %s` tries them",
-                        setting->name, value_range_text(l->all, longest->pace.size).text,
-                        needs_goal ? "--for 'storms > 0'"
-                                   : arena_format(&t->arena, "--vary %s=FROM..TO", setting->key));
+    return arena_format(
+        &t->arena, "longer timeouts (%s above %s); `tune --vary %s=FROM..TO` tries them",
+        setting->name, value_range_text(l->all, longest->pace.size).text, setting->key);
 }
 
 /* The search moves each other setting only to the end of its sensible range. */

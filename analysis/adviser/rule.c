@@ -283,11 +283,12 @@ uint64_t rule_findings(const struct advice_table *t, enum finding_standing stand
     return bits;
 }
 
-/* Recurring stalls never end, so a fix that ignored them would only be followed by another. */
+/* Stalls that follow every leader never end, so a fix that ignored them would only be followed by
+ * another. */
 bool rule_storm_comes_first(const struct advice_table *t)
 {
     return fails(t, t->present, COLUMN_WRITTEN, SYMPTOM_STORM)
-           && !scenario_has_recurring_stalls(t->bench.scenario) && !t->bench.limit.is_objective;
+           && !scenario_stalls_each_leader(t->bench.scenario) && !t->bench.limit.is_objective;
 }
 
 bool rule_keeps_timeout(const struct advice_table *t)
@@ -419,6 +420,17 @@ bool rule_only_postpones(const struct advice_table *t, const struct candidate *c
            && share_of(complete.failing, complete) > share_of(written.failing, written);
 }
 
+/* Aim: a storm of false failovers is not over if they are only too far apart to count as one. */
+bool rule_only_spreads(const struct advice_table *t, const struct candidate *candidate,
+                       unsigned column, unsigned symptom)
+{
+    const struct cell *now = candidate_cell(t->present, column);
+    return symptom == SYMPTOM_STORM && 2 * now->storm_wins > now->storm_rounds
+           && !fails(t, candidate, column, symptom)
+           && MUCH * mean_of(candidate, column, "false_failovers")
+                  > (double) now->storm_wins / (double) now->counts[SYMPTOM_STORM].failing;
+}
+
 /* Aim: only large differences count. A cluster that stays down less often still stays down. */
 static unsigned own_grade(const struct advice_table *t, const struct candidate *candidate,
                           const struct finding *f)
@@ -427,6 +439,8 @@ static unsigned own_grade(const struct advice_table *t, const struct candidate *
     const unsigned column = rule_only_postpones(t, candidate, f) ? COLUMN_COMPLETED : f->column;
     const struct count count = rule_count(t, candidate, column, f->symptom);
     if (candidate->is_refused || fails(t, candidate, f->column, SYMPTOM_TOO_BUSY) || count.is_open)
+        return GRADE_REMAINS;
+    if (rule_only_spreads(t, candidate, f->column, f->symptom))
         return GRADE_REMAINS;
     const double before = present_count(t, f).amount;
     /* Aim: no fix by slipping under a threshold. */

@@ -174,6 +174,11 @@ uint64_t rule_hidden_by(const struct advice_table *table, const struct candidate
 bool rule_only_postpones(const struct advice_table *table, const struct candidate *candidate,
                          const struct finding *finding);
 
+/* Whether the symptom is a storm that the candidate lacks, although over a third of its elections
+ * remain. */
+bool rule_only_spreads(const struct advice_table *table, const struct candidate *candidate,
+                       unsigned column, unsigned symptom);
+
 unsigned rule_grade(const struct advice_table *table, const struct candidate *candidate,
                     const struct finding *finding, bool accepts_outlasting);
 

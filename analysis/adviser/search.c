@@ -290,6 +290,8 @@ static bool is_allowed(const struct search *s, const struct adjustment *adjustme
 {
     if (s->allowance.only_corrections)
         return adjustment->fix.corrects_bug;
+    if (adjustment->is_for_storm && !s->allowance.storm_timeouts)
+        return false;
     if (adjustment->range != NULL || s->aim.rounds_up)
         return adjustment->range != NULL && s->allowance.values;
     if (is_layout(adjustment))

@@ -9,6 +9,7 @@
 struct allowance {
     bool values, layouts;
     bool weakens;          /* it may give up a protection */
+    bool storm_timeouts;   /* values with `is_for_storm` */
     bool only_corrections; /* of bugs, and no other switch */
 };
 

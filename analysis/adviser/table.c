@@ -154,6 +154,15 @@ static bool is_absurd(const struct advice_table *t)
            && fmax(ratio, 1 / ratio) > MUCH * MUCH;
 }
 
+bool table_is_too_large(struct advice_table *t, bool *is_too_large, struct failure *failure)
+{
+    if (!table_fill(t, t->present, COLUMN_WRITTEN, DEPTH_SCREEN, failure))
+        return false;
+    *is_too_large = candidate_cell(t->present, COLUMN_WRITTEN)->problems.runs == 0
+                    && rule_count(t, t->present, COLUMN_CHECK, SYMPTOM_RANGE).failing == 0;
+    return true;
+}
+
 /* Such settings would spend the budget in this column, and show nothing more. */
 static bool is_masked(const struct advice_table *t, unsigned column)
 {
@@ -263,6 +272,8 @@ static struct reach reach_of(const struct advice_table *t)
         const bool is_safety_goal = s->goal != NULL && s->rank == RANK_SAFETY;
         has_worse
             |= f->standing == STANDING_ASKED && (is_safety_goal || rule_blocks_failover(t, f));
+        reach.has_storm |= f->standing == STANDING_ASKED && f->symptom == SYMPTOM_STORM
+                           && f->column == COLUMN_WRITTEN;
         if (f->standing != STANDING_ASKED || !symptom_is_demand(s))
             continue;
         reach.is_longer = true;
@@ -284,6 +295,14 @@ static bool stays_down(const struct advice_table *t, uint64_t findings)
            && rule_count(t, t->reference, COLUMN_CRASH, SYMPTOM_STAYS_DOWN).failing > 0;
 }
 
+static bool leaves_storm(const struct advice_table *t)
+{
+    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
+        if (f->column == COLUMN_WRITTEN && f->symptom == SYMPTOM_STORM)
+            return rule_grade(t, t->choice, f, false) != GRADE_GONE;
+    return false;
+}
+
 static bool find_choice(struct advice_table *t, struct failure *failure)
 {
     const uint64_t others = rule_findings(t, STANDING_OTHER) & ~rule_set_aside(t);
@@ -293,16 +312,29 @@ static bool find_choice(struct advice_table *t, struct failure *failure)
     for (unsigned i = 0; i < t->finding_count; i++)
         if (t->findings[i].column == COLUMN_CHECK && t->findings[i].symptom != SYMPTOM_RANGE)
             aim.others |= others & FINDING_BIT(i);
+    /* Aim: of two fixes for a storm, the one that also ends the long outage wins. */
+    const uint64_t beside_storm = rule_findings(t, STANDING_ASKED) & rule_beside_storm(t);
+    for (unsigned i = 0; i < t->finding_count; i++)
+        if (t->findings[i].column == COLUMN_WRITTEN
+            && t->findings[i].symptom == SYMPTOM_LONG_OUTAGE)
+            aim.others |= beside_storm & FINDING_BIT(i);
     if (aim.asked == 0 && t->request.preferred == NULL)
         return true;
     /* Aim: correct a bug that has a part in the problem, even if another change would hide it. */
     if (!search_steps(t, aim, (struct allowance){.only_corrections = true}, &t->choice, failure))
         return false;
     aim.kept = t->choice;
-    const struct allowance all
-        = {true, aim.asked != 0, .weakens = stays_down(t, aim.asked | others)};
+    struct allowance all = {true, aim.asked != 0, .weakens = stays_down(t, aim.asked | others)};
+    struct candidate *start = t->choice;
     if (!search_pairs(t, aim, all, &t->choice, failure))
         return false;
+    /* Aim: a timeout beyond the usual range is for a storm that nothing else ends. */
+    all.storm_timeouts = t->reach.has_storm && leaves_storm(t);
+    if (all.storm_timeouts) {
+        t->choice = start;
+        if (!search_pairs(t, aim, all, &t->choice, failure))
+            return false;
+    }
     /* Aim: a fix keeps the recovery if it can. The adjustment that restores it can need a second
      * one, as another replica can need a longer timeout. */
     const bool costs_recovery = rule_score(t, t->choice, aim).asked[RANK_DOWN]

@@ -27,6 +27,7 @@ struct adjustment {
     double size;                     /* of that value */
     bool is_main;                    /* that range is the one of the main timeout */
     bool is_longer;                  /* that value is above the present one */
+    bool is_for_storm;               /* that value is so long that only a storm justifies it */
     bool is_default;                 /* that value is the default */
     bool is_heavy;                   /* it needs or moves machines, or gives up a protection */
     bool is_last_resort;             /* it moves a sensible value of `tunable_on_request` */
@@ -38,6 +39,7 @@ struct reach {
     bool is_longer;       /* beyond its sensible range */
     bool is_shorter;      /* below its present value */
     bool is_short;        /* below its sensible range */
+    bool has_storm;       /* against which it may move further; see `is_for_storm` */
     bool outlasts_stalls; /* as far up as the rate of false failovers needs */
 };
 
@@ -167,6 +169,9 @@ struct advice_table {
 /* Lists the columns. It runs only what their times depend on. */
 bool table_open(struct advice_table *table, const struct table_request *request,
                 struct failure *failure);
+/* Whether a run of the present settings exceeds the budget, although their timeout is sensible. It
+ * takes at most a few runs. */
+bool table_is_too_large(struct advice_table *table, bool *is_too_large, struct failure *failure);
 /* Finds the problems of the present settings, and the best candidate. */
 bool table_choose(struct advice_table *table, struct failure *failure);
 /* Afterwards: runs the present settings in the columns of the margin. Only the printed table needs

@@ -17,6 +17,7 @@
 #include "sim/assert.h"
 
 #define CLAUSES_MAX 3u /* of a list of findings; JSON has them all */
+#define SPREAD_STORM "many elections of the storm, only further apart"
 
 const char *table_worded(struct advice_table *t, const char *text)
 {
@@ -83,6 +84,14 @@ static const char *other_finding_words(struct advice_table *t, unsigned column, 
         return finding_words(t, column, symptom);
     return arena_format(&t->arena, "%s (standard failure: %s)", symptom_words(t, column, symptom),
                         t->columns[column].name);
+}
+
+/* A warning quotes settings, so each candidate has its own words. NULL for any other symptom. */
+static const char *warning_words(const struct candidate *candidate, unsigned column,
+                                 unsigned symptom)
+{
+    const char **warnings = candidate_cell(candidate, column)->warnings;
+    return warnings != NULL ? warnings[symptom] : NULL;
 }
 
 /* Whether an earlier one of the findings has the same symptom, or is a part of this rate. */
@@ -456,6 +465,10 @@ const char *candidate_remains(struct advice_table *t, const struct candidate *ca
         const char *verb = symptom_of(t, f)->goal != NULL ? " fails" : "";
         if (f->column == COLUMN_RATE)
             words = rate_of(t, candidate);
+        else if (rule_only_spreads(t, candidate, f->column, f->symptom))
+            words = SPREAD_STORM;
+        else if (warning_words(candidate, f->column, f->symptom) != NULL)
+            words = warning_words(candidate, f->column, f->symptom);
         else if ((judged.outlasted & FINDING_BIT(i)) != 0)
             words = arena_format(&t->arena, "%s%s, if the faults outlast the timeout", words, verb);
         else if (rule_only_postpones(t, candidate, f))
@@ -518,14 +531,16 @@ static const char *trial_words(struct advice_table *t, const struct rival *r)
     const char *words = finding_words(t, r->column, r->symptom);
     const struct count count
         = rule_count(t, witness_of(t, r->candidate, r->column, r->symptom), r->column, r->symptom);
-    /* The words of a warning have the values of the first candidate that had it. */
+    const char *warning = warning_words(r->candidate, r->column, r->symptom);
     if (r->column == COLUMN_CHECK)
-        return arena_format(&t->arena, "a warning like \"%s\"", words);
+        return arena_format(&t->arena, "the warning \"%s\"", warning != NULL ? warning : words);
     if (r->column == COLUMN_RATE)
         return rate_of(t, r->candidate);
     /* Such a column has one result, and no share of runs. */
     if (t->columns[r->column].words != NULL)
         return words;
+    if (rule_only_spreads(t, r->candidate, r->column, r->symptom))
+        return SPREAD_STORM;
     if (count.touched == 0)
         return arena_format(&t->arena, "%s in another trial", words);
     const struct user_goal *goal = t->bench.symptoms.all[r->symptom].goal;

@@ -121,12 +121,14 @@ static void take_fault(struct everyday *e, uint32_t index)
         add_source(e, &f, index);
 }
 
-bool scenario_has_recurring_stalls(const struct scenario *s)
+bool scenario_stalls_each_leader(const struct scenario *s)
 {
     for (uint32_t i = 0; i < s->fault_count; i++) {
         const struct fault_spec *f = &s->faults[i];
+        const struct selector *target = &f->arguments.target;
+        const bool hits_leader = target->count > 0 && target->items[0].kind == SELECTOR_LEADER;
         const bool is_absence = f->has_for && severity_nature(f) == NATURE_ABSENCE;
-        if (f->recurring && is_absence && !severity_is_failure(s, f, f->lasting.min))
+        if (f->recurring && hits_leader && is_absence && !severity_is_failure(s, f, f->lasting.min))
             return true;
     }
     return s->hiccup_count > 0;

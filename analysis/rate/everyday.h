@@ -50,8 +50,8 @@ bool scenario_is_calm(const struct scenario *scenario);
  * timeout matters, and not its length. */
 bool scenario_loses_datagrams(const struct scenario *scenario);
 
-/* Whether it has `hiccups`, or a recurring fault that can be as short as a stall. */
-bool scenario_has_recurring_stalls(const struct scenario *scenario);
+/* Whether it has `hiccups`, or a recurring fault of `leader` that can be as short as a stall. */
+bool scenario_stalls_each_leader(const struct scenario *scenario);
 
 /* Whether the source belongs to one of the groups. */
 bool everyday_boosts(const struct everyday *e, uint32_t source);
