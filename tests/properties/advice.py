@@ -1,7 +1,8 @@
-"""Two laws of the advice, for drawn scenarios of all systems, and of Raft, Bully, the lease and the lock.
+"""Three laws of the advice, for drawn scenarios of all systems, and of Raft, Bully, the lease and the lock.
 
 1. Advice that was applied is not undone by the next advice, of `tune` or of `review`.
 2. With fresh seeds, a `Fix` adds no split brain, stale write or lost write, and `Cost` names whatever else gets clearly worse.
+3. With fresh seeds, a `Fix` removes most of the worst problem that it names.
 
 The laws need no expected values. Only `run` decides what a change does.
 """
@@ -15,6 +16,7 @@ from collections import Counter
 from collections.abc import Iterator
 from contextlib import closing
 from dataclasses import dataclass
+from functools import cached_property
 from pathlib import Path
 from random import Random
 
@@ -28,6 +30,11 @@ GOALS = ["leader_changes == 0", "split_brain == 0", "stale_writes == 0", "lost_w
 UNSAFE = ["split_brain", "stale_writes", "lost_writes"]
 # A mean is clearly worse if it grows by this factor, and by this many standard errors.
 FACTOR, ERRORS = 1.5, 3
+
+# By the `harm` of a finding. A fix must halve one of these metrics.
+PROBLEMS = {"broken_promise": ["safety_violations"], "two_writers": ["split_brain", "stale_writes"], "lost_writes": ["lost_writes"],
+            "stays_down": ["stays_down"], "outage": ["storms", "downtime.total", "write_outage.total", "failover_time.max"],
+            "leader_changes": ["false_failovers", "leader_changes", "elections"]}
 
 Settings = dict[str, str]
 Metrics = dict[str, list[float]]  # a value for each run
@@ -57,7 +64,7 @@ BURDENS = [
 class Case:
     scenario: Json
     pace: float  # the failover after a crash, in seconds; it sets the scale of all times
-    next_command: str
+    next_commands: list[str]
 
 
 def pace_of(program: Program, cluster: Json) -> float:
@@ -83,7 +90,7 @@ def draw(program: Program, models: list[str], seed: int) -> Case:
     s["faults"] = [{**r.choice([once, recurring]), **ordinary.fault(r, "lease" if has_store else "raft")}]
     if r.random() < 0.3:
         s["expect"] = [r.choice(GOALS)]
-    return Case(s, pace, r.choice(["tune", "review"]))
+    return Case(s, pace, r.choice([["tune"], ["tune", "review"]]))
 
 
 def as_settings(entries: list[Json]) -> Settings:
@@ -111,16 +118,6 @@ def undoes(original: str | None, applied: str, advised: str) -> bool:
     return (now - before) * (after - now) < 0
 
 
-def not_undone(program: Program, case: Case, advice: Json) -> Iterator[str]:
-    applied = as_settings(advice["cures"][0]["settings"])
-    original = as_settings([entry for row in advice["candidates"] if row["now"] for entry in row["settings"]])
-    answer = program.ask(case.next_command, "-", "--jobs=1", *as_options(applied), scenario=case.scenario)
-    for change in answer["changes" if case.next_command == "review" else "cures"]:
-        for key, value in as_settings(change["settings"]).items():
-            if key in applied and undoes(original.get(key), applied[key], value):
-                yield f"`{case.next_command}` then advises {key}={value}"
-
-
 def fresh_metrics(program: Program, case: Case, settings: Settings) -> Metrics:
     metrics: Metrics = {}
     with tempfile.TemporaryDirectory() as folder:
@@ -132,15 +129,46 @@ def fresh_metrics(program: Program, case: Case, settings: Settings) -> Metrics:
     return metrics
 
 
+@dataclass
+class Advised:
+    """The answer of `tune` for a case."""
+    program: Program
+    case: Case
+    advice: Json
+
+    @cached_property
+    def fix(self) -> Json:
+        fix: Json = self.advice["cures"][0]
+        return fix
+
+    @cached_property
+    def before(self) -> Metrics:
+        return fresh_metrics(self.program, self.case, {})
+
+    @cached_property
+    def after(self) -> Metrics:
+        return fresh_metrics(self.program, self.case, as_settings(self.fix["settings"]))
+
+
+def not_undone(a: Advised) -> Iterator[str]:
+    applied = as_settings(a.fix["settings"])
+    original = as_settings([entry for row in a.advice["candidates"] if row["now"] for entry in row["settings"]])
+    for command in a.case.next_commands:
+        answer = a.program.ask(command, "-", "--jobs=1", *as_options(applied), scenario=a.case.scenario)
+        for change in answer["changes" if command == "review" else "cures"]:
+            for key, value in as_settings(change["settings"]).items():
+                if key in applied and undoes(original.get(key), applied[key], value):
+                    yield f"`{command}` then advises {key}={value}"
+
+
 def rises(before: list[float], after: list[float], least: float) -> bool:
     error = (statistics.variance(before) / len(before) + statistics.variance(after) / len(after)) ** 0.5
     was, now = statistics.mean(before), statistics.mean(after)
     return now > FACTOR * was and now - was > max(ERRORS * error, least)
 
 
-def costs_are_named(program: Program, case: Case, advice: Json) -> Iterator[str]:
-    fix = advice["cures"][0]
-    before, after = (fresh_metrics(program, case, settings) for settings in ({}, as_settings(fix["settings"])))
+def costs_are_named(a: Advised) -> Iterator[str]:
+    fix, before, after = a.fix, a.before, a.after
     measured = before.keys() | after.keys()  # only a system that replicates writes can lose them
     for metric in filter(measured.__contains__, UNSAFE):
         was, now = ([float(value > 0) for value in runs[metric]] for runs in (before, after))
@@ -149,23 +177,44 @@ def costs_are_named(program: Program, case: Case, advice: Json) -> Iterator[str]
             yield f"it adds {metric}: {sum(now):g} of {len(now)} runs instead of {sum(was):g}"
     for burden in (burden for burden in BURDENS if burden.metric in measured):
         was, now = before[burden.metric], after[burden.metric]
-        if rises(was, now, burden.paces * case.pace + burden.count) and not re.search(burden.words, fix["cost"]):
+        if rises(was, now, burden.paces * a.case.pace + burden.count) and not re.search(burden.words, fix["cost"]):
             yield (f"{burden.metric} rises from {statistics.mean(was):.3g} to {statistics.mean(now):.3g}, "
                    f"but the cost is `{fix['cost']}`")
+
+
+def keeps_half(before: list[float], after: list[float]) -> bool:
+    """Whether the mean stays clearly above half of what it was."""
+    if len(after) < 2:
+        return False
+    error = (statistics.variance(before) / 4 / len(before) + statistics.variance(after) / len(after)) ** 0.5
+    return statistics.mean(after) - statistics.mean(before) / 2 > ERRORS * error
+
+
+def problem_is_removed(a: Advised) -> Iterator[str]:
+    """A fix for a standard failure, or for a warning, is not about the scenario's runs."""
+    worst = next((f for f in a.advice["findings"] if not f["normal"] and f["kind"] in ("scenario", "calm")), None)
+    if worst is None or worst["harm"] is None:
+        return
+    shown = [metric for metric in PROBLEMS[worst["harm"]] if len(a.before.get(metric, [])) > 1 and any(a.before[metric])]
+    if shown and all(keeps_half(a.before[metric], a.after.get(metric, [])) for metric in shown):
+        yield f"it is a fix for \"{worst['finding']}\", but leaves " + ", ".join(
+            f"{metric} {statistics.mean(a.after[metric]):.3g} of {statistics.mean(a.before[metric]):.3g}" for metric in shown)
 
 
 def main() -> int:
     program, seeds = command_line(__doc__)
     models = [system["name"] for system in program.ask("list", "systems")["systems"]] + ALGORITHMS
-    laws = {not_undone: ("choose", "trade"), costs_are_named: ("choose",)}  # with the rulings that they apply to
+    # With the rulings that they apply to.
+    laws = {not_undone: ("choose", "trade"), costs_are_named: ("choose",), problem_is_removed: ("choose",)}
     rulings: Counter[str] = Counter()
     broken: Counter[str] = Counter()
     for seed in seeds:
         case = draw(program, models, seed)
         advice = program.ask("tune", "-", "--jobs=1", scenario=case.scenario)
         rulings[advice["ruling"]] += 1
+        advised = Advised(program, case, advice)
         for law, applies_to in laws.items():
-            problems = list(law(program, case, advice)) if advice["ruling"] in applies_to else []
+            problems = list(law(advised)) if advice["ruling"] in applies_to else []
             broken[law.__name__] += bool(problems)
             for problem in problems:
                 print(f"{law.__name__}, seed {seed}: `tune` advises {' '.join(advice['set'])}; {problem}\n"
