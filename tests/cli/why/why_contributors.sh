@@ -39,6 +39,13 @@ names cluster.overrides.n1.disk.sync cluster.overrides.n2.disk.sync
 summary_has 'slow disks'
 ask --outage 0 --set 'steps=[{wait: 10s}]' # other seeds prove nothing in a script, but the start points at the disks
 summary_has 'slow disks'
+# Only a disk of 0 s lets the first heartbeats leave before this pause. No real disk is fast enough.
+scenario raft 3 3m 'raft: {pre_vote: true, check_quorum: true, election_timeout: 2s..4s, heartbeat_interval: 400ms}' \
+    'faults: [{at: 20s, for: 5s, crash: leader}, {when: any leads, at: 15s, until: 2m, for: 2100ms, pause: it}]'
+for sync in 1ns 2ms; do
+    ask --seed 1 --set disk.sync=$sync
+    names raft.check_quorum
+done
 scenario lease 3 20m 'workload: {interval: 1s, guard: fencing, warm_up: 28s..45s, watchdog: 30s}'
 ask
 names workload.watchdog workload.warm_up
