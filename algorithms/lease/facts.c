@@ -15,12 +15,16 @@ static const struct technique_note technique_notes[] = {
 };
 
 #define LEASE_EXPIRY "{node} polled until the lease had expired after {lease_duration}"
+#define NEXT_ATTEMPT WAITED_FOR("its next attempt, after {retry_period}")
 
 static const struct wait_rule waits[] = {
-    {"retry", WAITED_FOR("its next attempt, after {retry_period}"), .with = WAIT_AFTER_HANDOVER,
-     .only_if = "release_on_cancel", .repeats = true, .most = 250},
-    {"retry", WAITED_FOR("its next attempt, after {retry_period}"), .with = WAIT_AFTER_HANDOVER,
-     .only_if = "load_aware", .repeats = true, .most = 250},
+    {"retry", NEXT_ATTEMPT, .with = WAIT_AFTER_HANDOVER, .only_if = "release_on_cancel",
+     .repeats = true, .most = 250},
+    {"retry", NEXT_ATTEMPT, .with = WAIT_AFTER_HANDOVER, .only_if = "load_aware", .repeats = true,
+     .most = 250},
+    /* One attempt sees the last renewal, and one the expiry. Each can come 2.2 periods late. */
+    {"retry", LEASE_EXPIRY, .without = WAIT_LEADS, .repeats = true, .least = 100, .most = 450,
+     .beyond = NEXT_ATTEMPT},
     {"retry", LEASE_EXPIRY, .without = WAIT_AFTER_CANDIDACY | WAIT_AFTER_BLOCKAGE | WAIT_LEADS,
      LENGTH_EXPIRY},
     {"retry", LEASE_EXPIRY, .without = WAIT_LEADS, .least = 80, LENGTH_EXPIRY},
@@ -29,8 +33,7 @@ static const struct wait_rule waits[] = {
      "time",
      .without = WAIT_AFTER_CANDIDACY | WAIT_AFTER_BLOCKAGE | WAIT_LEADS, .only_if = "expiry",
      .repeats = true, .least = 100},
-    {"retry", WAITED_FOR("its next attempt, after {retry_period}"), .without = WAIT_AFTER_BLOCKAGE,
-     .repeats = true, .most = 250},
+    {"retry", NEXT_ATTEMPT, .without = WAIT_AFTER_BLOCKAGE, .repeats = true, .most = 250},
     {"request", WAITED_FOR("an answer of the store for {request_timeout}"), LENGTH_FIXED},
     {"request", WAITED_FOR("an answer of the store"), .least = 0},
     {"renew deadline", WAITED_FOR("{renew_deadline}"), LENGTH_FIXED},

@@ -17,15 +17,15 @@ static const struct technique_note technique_notes[] = {
     {0},
 };
 
-/* A waiter that polls does not see why the lock is taken, so only the length names the setting. */
 static const struct wait_rule waits[] = {
     {"expiry", "the lock had to expire after {ttl}", .least = 0},
     {"lock delay", "nobody got the lock during {lock_delay}", .least = 0},
-    {"retry", WAITED_FOR("its next attempt, after {retry_interval}"), LENGTH_ONE_PERIOD},
-    {"retry", "{node} polled during {lock_delay}", .without = WAIT_AFTER_HANDOVER, .repeats = true,
-     LENGTH_FIXED},
-    {"retry", "{node} polled until the lock had expired after {ttl}",
-     .without = WAIT_LEADS | WAIT_STORE_LACKS_LEADER, .repeats = true, .least = 50, .most = 125},
+    {"retry", "{node} polled until the lock had expired after {ttl}", .with = WAIT_LOCK_EXPIRES,
+     .without = WAIT_LEADS | WAIT_STORE_LACKS_LEADER},
+    {"retry", "{node} polled during {lock_delay}", .with = WAIT_LOCK_IS_DELAYED,
+     .without = WAIT_STORE_LACKS_LEADER},
+    {"retry", WAITED_FOR("its next attempt, after {retry_interval}"), .without = WAIT_LOCK_IS_TAKEN,
+     LENGTH_ONE_PERIOD},
     {"retry", "{node} polled for the lock", .without = WAIT_LEADS | WAIT_STORE_LACKS_LEADER},
     {"renewal", WAITED_FOR("its next renewal"), .least = 0},
     {"renew deadline", WAITED_FOR("its renew deadline"), .least = 0},

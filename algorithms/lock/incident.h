@@ -42,6 +42,7 @@ struct lock_report {
     uint64_t store_term;
     node_id holder; /* NODE_NONE: nobody has the lock */
     uint64_t owner;
+    bool is_delayed; /* nobody gets the lock during lock_delay */
 };
 
 /* `state` is that of a running node of lock_algorithm. */

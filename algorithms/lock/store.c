@@ -415,5 +415,6 @@ struct lock_report lock_store_report(const struct lock_store *s)
                                 .decides = decides(s),
                                 .store_term = replica_led_term(&s->shared.raft),
                                 .holder = s->durable.lock.holder,
-                                .owner = s->durable.lock.owner};
+                                .owner = s->durable.lock.owner,
+                                .is_delayed = s->durable.lock.delayed};
 }

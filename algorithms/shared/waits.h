@@ -27,7 +27,11 @@ enum wait_fact {
     /* The store, when the timer fires: */
     WAIT_STORE_LACKS_LEADER = 1u << 10,
     /* The wait began with a message from a node that did not lead, and with one back to it. */
-    WAIT_ASKS_FOLLOWER = 1u << 11
+    WAIT_ASKS_FOLLOWER = 1u << 11,
+    /* The store's lock, during this part of the wait: */
+    WAIT_LOCK_IS_TAKEN = 1u << 12, /* nobody can get it */
+    WAIT_LOCK_EXPIRES = 1u << 13,  /* that lasts until it expires */
+    WAIT_LOCK_IS_DELAYED = 1u << 14
 };
 
 struct wait_rule {
@@ -41,6 +45,9 @@ struct wait_rule {
      * of the options. 0: no limit. */
     uint32_t least, most;
     bool repeats; /* the limits apply to the sum of the timer's periods, and not to each */
+    /* Of a timer that polls for a timeout: the text for the time beyond that timeout. `most` then
+     * limits this time, by the options of this text. NULL: `text` names the whole wait. */
+    const char *beyond;
 };
 
 /* Parts of a rule. */

@@ -76,20 +76,29 @@ static bool estimates(const struct scenario *s, node_id node)
     return strcmp(choice, "fixed") != 0 && strcmp(choice, "randomized") != 0;
 }
 
+/* The product of the options in a text, with the upper end of each range. */
+static double longest_of(const struct scenario *s, const char *text, const struct timer_wait *wait)
+{
+    const node_id owner = wait_owner(s, text, wait->node, wait->holder);
+    double product = 1;
+    for (const struct field *option; (option = next_option(s->algorithm, &text)) != NULL;)
+        product *= most_of(option, s->configs[owner]);
+    return product;
+}
+
 static bool length_fits(const struct scenario *s, const struct wait_rule *rule,
                         const struct timer_wait *wait)
 {
-    const char *text = rule->text;
-    const node_id owner = wait_owner(s, text, wait->node, wait->holder);
-    double most = 1;
-    for (const struct field *option; (option = next_option(s->algorithm, &text)) != NULL;)
-        most *= most_of(option, s->configs[owner]);
+    const node_id owner = wait_owner(s, rule->text, wait->node, wait->holder);
+    const double most = longest_of(s, rule->text, wait);
     if (most == 0 || (rule->least == 0 && rule->most == 0))
         return most != 0;
-    const sim_ns length = rule->repeats ? wait->total : wait->length;
-    const double least = (double) own_words_time(s, owner, rule->text);
-    return (double) length * 100 >= least * rule->least
-           && (rule->most == 0 || (double) length * 100 <= most * rule->most);
+    const double length = (double) (rule->repeats ? wait->total : wait->length);
+    if (length * 100 < (double) own_words_time(s, owner, rule->text) * rule->least)
+        return false;
+    if (rule->beyond != NULL)
+        return (length - most) * 100 <= longest_of(s, rule->beyond, wait) * rule->most;
+    return rule->most == 0 || length * 100 <= most * rule->most;
 }
 
 static bool holds(const struct scenario *s, const struct wait_rule *rule,
@@ -122,21 +131,26 @@ static const char *text_of_silence(const struct scenario *s, const struct timer_
     return timer.detects && rule.text != NULL && holds(s, &rule, wait) ? rule.text : NULL;
 }
 
-const char *wait_text(const struct scenario *s, const struct timer_wait *wait)
+struct wait_words wait_words_of(const struct scenario *s, const struct timer_wait *wait)
 {
     const struct wait_rule *rule = facts_of(s->algorithm)->waits;
     if (rule == NULL)
-        return text_of_silence(s, wait);
+        return (struct wait_words){.text = text_of_silence(s, wait)};
     if ((wait->facts & (WAIT_FOLLOWS | WAIT_STALLS_WRITES)) == WAIT_FOLLOWS
         && estimates(s, wait->node))
-        return "{node} waited for the timeout that it had estimated";
+        return (struct wait_words){.text = "{node} waited for the timeout that it had estimated"};
     while (rule->timer != NULL && !holds(s, rule, wait))
         rule++;
     /* A member only tries again and again until the store serves, whatever its timer is. */
     const bool waits_for_store = wait->node < s->nodes
                                  && (wait->facts & (WAIT_STORE_LACKS_LEADER | WAIT_STALLS_WRITES))
                                         == WAIT_STORE_LACKS_LEADER;
-    return rule->text == NULL && waits_for_store ? WAIT_FOR_STORE_LEADER : rule->text;
+    if (rule->text == NULL && waits_for_store)
+        return (struct wait_words){.text = WAIT_FOR_STORE_LEADER};
+    struct wait_words words = {rule->text, rule->beyond, .share_beyond = 0};
+    if (rule->beyond != NULL)
+        words.share_beyond = 1 - longest_of(s, rule->text, wait) / (double) wait->total;
+    return words;
 }
 
 /* ---- Settings -------------------------------------------------------------------------------- */

@@ -17,8 +17,13 @@ struct timer_wait {
     sim_ns total;   /* of all periods of this timer in this part of the outage */
 };
 
-/* A text of sim/words.h that says what the node waited for. NULL: that is not known. */
-const char *wait_text(const struct scenario *s, const struct timer_wait *wait);
+/* Texts of sim/words.h that say what the node waited for. */
+struct wait_words {
+    const char *text;    /* NULL: that is not known */
+    const char *beyond;  /* as in struct wait_rule */
+    double share_beyond; /* of the wait */
+};
+struct wait_words wait_words_of(const struct scenario *s, const struct timer_wait *wait);
 
 /* The node whose options such a text names. `holder` is that of holder_before(). */
 node_id wait_owner(const struct scenario *s, const char *text, node_id waiter, node_id holder);

@@ -100,8 +100,7 @@ void history_reset(struct history *h)
 {
     h->count = h->change_count = h->clock_count = 0;
     h->change_kinds = 0;
-    free(h->locks.rows);
-    h->locks = (struct lock_incidents){0};
+    lock_incidents_clear(&h->locks);
     h->too_many = h->skipped = false;
 }
 
@@ -110,7 +109,7 @@ void history_clear(struct history *h)
     free(h->records);
     free(h->changes);
     free(h->clocks);
-    free(h->locks.rows);
+    lock_incidents_clear(&h->locks);
     *h = (struct history){0};
 }
 

@@ -48,7 +48,7 @@ struct history {
     /* Selects the records to keep within that time; NULL: all. */
     bool (*filter)(void *context, const struct record *r);
     void *filter_context;
-    struct lock_incidents locks; /* of the whole run; only replay_history() finds them */
+    struct lock_incidents locks; /* of the whole run; lock_incidents_find() adds them */
     bool too_many;
     bool skipped; /* there were records before `from` */
 };

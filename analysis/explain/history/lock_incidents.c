@@ -4,13 +4,14 @@
 #include <string.h>
 
 #include "algorithms/lock/lock.h"
+#include "algorithms/shared/waits.h"
 #include "analysis/base/memory.h"
 #include "analysis/explain/history/replay.h"
 #include "sim/engine/inspect.h"
 
 struct search {
     struct lock_incidents found;
-    size_t capacity;
+    size_t capacity, taken_capacity;
     uint64_t *seen;           /* by node: the number of its last incident */
     struct record previous;   /* its callback can have changed its node's state */
     struct lock_report store; /* of the store's newest leader */
@@ -54,6 +55,33 @@ static void compare_stores(struct search *s, const struct lock_report *next, boo
         forget_end(&s->found, next->owner);
 }
 
+static uint32_t facts_of_lock(const struct lock_report *store)
+{
+    if (store->is_delayed)
+        return WAIT_LOCK_IS_TAKEN | WAIT_LOCK_IS_DELAYED;
+    return store->holder != NODE_NONE ? WAIT_LOCK_IS_TAKEN : 0;
+}
+
+static void note_taken(struct search *s, const struct lock_report *next, bool has_expired)
+{
+    struct lock_incidents *found = &s->found;
+    const uint32_t before = facts_of_lock(&s->store), facts = facts_of_lock(next);
+    if (facts == before && next->owner == s->store.owner)
+        return;
+    if (before != 0) {
+        struct taken_lock *last = &found->taken[found->taken_count - 1];
+        last->time.max = s->previous.at;
+        last->facts |= has_expired ? WAIT_LOCK_EXPIRES : 0;
+    }
+    if (facts == 0)
+        return;
+    if (found->taken_count == s->taken_capacity) {
+        s->taken_capacity = 2 * s->taken_capacity + 16;
+        found->taken = memory_resize(found->taken, s->taken_capacity, sizeof *found->taken);
+    }
+    found->taken[found->taken_count++] = (struct taken_lock){{s->previous.at, SIM_FOREVER}, facts};
+}
+
 static void look_back(struct search *s, const struct world *w)
 {
     const node_id node = s->previous.node;
@@ -70,6 +98,7 @@ static void look_back(struct search *s, const struct world *w)
             s->serves_since = s->previous.at;
             compare_stores(s, &report, has_incident);
         }
+        note_taken(s, &report, has_incident && report.last.kind == LOCK_ENDS_EXPIRED);
         s->store = report;
         s->store_leader = node;
     }
@@ -119,6 +148,32 @@ bool lock_incidents_find(const struct run_record *record, struct lock_incidents 
     if (good)
         *found = s.found;
     else
-        free(s.found.rows);
+        lock_incidents_clear(&s.found);
     return good;
+}
+
+void lock_incidents_clear(struct lock_incidents *found)
+{
+    free(found->rows);
+    free(found->taken);
+    *found = (struct lock_incidents){0};
+}
+
+struct lock_phase lock_phase_in(const struct lock_incidents *found, struct sim_range time,
+                                sim_ns horizon)
+{
+    struct lock_phase phase = {.end = time.max};
+    for (size_t i = 0; i < found->taken_count && found->taken[i].time.max <= horizon; i++) {
+        const struct taken_lock *taken = &found->taken[i];
+        if (taken->time.max <= time.min) {
+            phase.free_since = taken->time.max;
+            continue;
+        }
+        const bool has_begun = taken->time.min <= time.min;
+        const sim_ns change = has_begun ? taken->time.max : taken->time.min;
+        phase.end = change < time.max ? change : time.max;
+        phase.facts = has_begun ? taken->facts : 0;
+        break;
+    }
+    return phase;
 }

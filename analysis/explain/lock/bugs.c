@@ -118,7 +118,7 @@ bool client_bugs_find(const struct run_record *record, struct client_bugs *bugs,
         return false;
     for (unsigned kind = 0; kind < CLIENT_BUG_KINDS; kind++)
         bugs->of[kind] = bug_of_kind(&e, kind);
-    free(e.incidents.rows);
+    lock_incidents_clear(&e.incidents);
     return true;
 }
 

@@ -16,8 +16,6 @@
 #include "analysis/record/work.h"
 #include "analysis/runner/summary/own_words.h"
 
-#define SMALL_SHARE 50 /* a part below 1/50 of the outage belongs to "the rest" */
-
 #define CANDIDACIES (INTEREST(CAMPAIGNED) | INTEREST(PRE_CAMPAIGNED))
 
 struct accountant {
@@ -109,36 +107,6 @@ static void book_time(struct accountant *a, enum part_kind kind, uint32_t fault,
     book(a, piece_of(kind, fault), (struct sim_range){from, to}, NODE_NONE, NODE_NONE);
 }
 
-static int by_begin(const void *first, const void *second)
-{
-    const struct outage_part *a = first, *b = second;
-    if ((a->kind == PART_UNEXAMINED) != (b->kind == PART_UNEXAMINED))
-        return a->kind == PART_UNEXAMINED ? 1 : -1;
-    return (a->begin > b->begin) - (a->begin < b->begin);
-}
-
-static void gather_rest(struct accountant *a, sim_ns length)
-{
-    struct account *account = a->account;
-    size_t kept = 0;
-    sim_ns rest = 0, sum = 0;
-    for (size_t i = 0; i < account->count; i++) {
-        const struct outage_part part = account->parts[i];
-        sum += part.duration;
-        if (part.kind == PART_REST || part.duration < length / SMALL_SHARE)
-            rest += part.duration;
-        else
-            account->parts[kept++] = part;
-    }
-    sim_assert(sum == length);
-    if (kept > 1)
-        qsort(account->parts, kept, sizeof *account->parts, by_begin);
-    account->count = kept;
-    if (rest > 0)
-        account->parts[account->count++]
-            = (struct outage_part){.kind = PART_REST, .duration = rest, .fault = NO_FAULT};
-}
-
 /* ---- The walk along the causes --------------------------------------------------------------- */
 
 /* The part of the period from `earlier`, which can be NULL, to `later`. */
@@ -167,8 +135,8 @@ static struct outage_part piece_of_wait(const struct scenario *s, const struct t
     return piece;
 }
 
-static struct outage_part name_wait(const struct accountant *a, sim_ns *totals,
-                                    const struct record *set, const struct record *fired)
+static struct timer_wait wait_of(const struct accountant *a, sim_ns *totals,
+                                 const struct record *set, const struct record *fired)
 {
     const bool is_after = fired->at > a->first_candidacy;
     struct timer_wait wait = {.node = fired->node,
@@ -182,9 +150,29 @@ static struct outage_part name_wait(const struct accountant *a, sim_ns *totals,
     wait.facts |= is_after ? WAIT_AFTER_CANDIDACY : 0;
     wait.facts |= set->kind == RECORD_DELIVERED ? WAIT_SET_BY_MESSAGE : 0;
     wait.facts |= candidacy_in(a->history, set) != NULL ? WAIT_SET_BY_CANDIDACY : 0;
+    return wait;
+}
+
+/* One period of a timer that polls can wait for several things in turn. */
+static void book_wait(struct accountant *a, struct timer_wait whole, struct sim_range time)
+{
     const struct scenario *s = a->record->scenario;
-    const bool is_cut_short = a->store_was_wiped && own_words_of_timer(s, wait.timer).detects;
-    return piece_of_wait(s, &wait, is_cut_short ? NULL : wait_text(s, &wait));
+    const bool is_cut_short = a->store_was_wiped && own_words_of_timer(s, whole.timer).detects;
+    for (struct lock_phase phase; time.min < time.max; time.min = phase.end) {
+        struct timer_wait wait = whole;
+        phase = lock_phase_in(&a->history->locks, time, a->period.max);
+        wait.facts |= phase.facts;
+        if (phase.free_since > a->period.min)
+            wait.total = time.max - phase.free_since;
+        const struct wait_words words
+            = is_cut_short ? (struct wait_words){0} : wait_words_of(s, &wait);
+        const sim_ns end
+            = phase.end - (sim_ns) (words.share_beyond * (double) (phase.end - time.min));
+        book(a, piece_of_wait(s, &wait, words.text), (struct sim_range){time.min, end}, wait.node,
+             NODE_NONE);
+        book(a, piece_of_wait(s, &wait, words.beyond), (struct sim_range){end, phase.end},
+             wait.node, NODE_NONE);
+    }
 }
 
 static uint32_t if_blamed(const struct accountant *a, const struct record *r)
@@ -229,7 +217,7 @@ static void book_step(struct accountant *a, sim_ns *totals, const struct record 
     const struct sim_range time = book_pause(a, r, time_between(a, earlier, r));
     switch (r->kind) {
     case RECORD_TIMER_FIRED:
-        book(a, name_wait(a, totals, earlier, r), time, r->node, NODE_NONE);
+        book_wait(a, wait_of(a, totals, earlier, r), time);
         return;
     case RECORD_DELIVERED:
     case RECORD_LOST:
@@ -422,7 +410,8 @@ static bool book_outage(struct accountant *a, const struct outage_row *row, stru
     const struct outage outage
         = {.begin = time.min, .end = time.max, .open = row->open || time.max < row->end};
     struct outage_history recorded;
-    const bool good = outage_history_find(a->record, time, &recorded, failure);
+    const bool good = outage_history_find(a->record, time, &recorded, failure)
+                      && lock_incidents_find(a->record, &recorded.history.locks, failure);
     const struct run_result *result = &a->record->result;
     const struct election_row *election = outage_election(result, &outage);
     a->store_was_wiped
@@ -457,7 +446,7 @@ static bool book_if_named(struct accountant *a, const struct history *h, const s
                     | (asks_follower ? WAIT_ASKS_FOLLOWER : 0),
            .total = fired->at - begin};
     const struct scenario *s = a->record->scenario;
-    const struct outage_part piece = piece_of_wait(s, &wait, wait_text(s, &wait));
+    const struct outage_part piece = piece_of_wait(s, &wait, wait_words_of(s, &wait).text);
     if (piece.words == NULL)
         return false;
     *time = (struct sim_range){begin, fired->at};
@@ -535,7 +524,7 @@ static bool book_whole(struct accountant *a, const struct outage *outage, struct
 
 static void close_account(struct accountant *a, sim_ns length)
 {
-    gather_rest(a, length);
+    account_gather_rest(a->account, length);
     account_put_into_words(a->account, a->record);
 }
 

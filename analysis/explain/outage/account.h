@@ -43,7 +43,7 @@ struct outage_part {
     uint32_t node_count;           /* above PART_NODES_MAX: there are more */
     uint32_t fault;                /* a row of the result, or NO_FAULT */
     bool has_more_faults;          /* of PART_NO_QUORUM: other occurrences of the same entry */
-    const char *words;             /* of wait_text() or quorum_loss_reason(); or NULL */
+    const char *words;             /* of wait_words_of() or quorum_loss_reason(); or NULL */
     uint32_t timer;                /* of PART_WAIT */
     node_id owner;                 /* of PART_WAIT: see wait_owner() */
     bool is_after_candidacy;       /* of PART_WAIT */
@@ -79,6 +79,8 @@ bool account_of_several(const struct run_record *record, const struct outage *ou
                         struct failure *failure);
 void account_clear(struct account *account);
 
+/* For account_find(): orders the parts, which add up to `length`, and forms "the rest". */
+void account_gather_rest(struct account *account, sim_ns length);
 /* For account_find(): sets `what` and `setting` of each part. */
 void account_put_into_words(struct account *account, const struct run_record *record);
 /* What the cluster was without: "writes", "a leader" or "a usable leader". */

@@ -27,3 +27,25 @@ for seed in {31..40}; do
     ends_with 0,1 why s.yaml --no-advice --seed "$seed" --outage 1 --json
     is 'outage_parts[0].setting' ttl
 done
+
+# A timeout accounts for its own length, and the interval of the polls for the remaining wait.
+takes() { # SETTING LEAST MOST, in seconds
+    holds "(SELECT total(value ->> 'duration_ns') / 1e9 FROM json_each(j, '\$.outage_parts') WHERE value ->> 'setting' = '$1') BETWEEN $2 AND $3"
+}
+printf '%s\n' 'algorithm: lock' 'lock: {stored_as: key, ttl: 45s, renew_interval: 15s, retry_interval: 30s, watch: false}' \
+    'cluster: {nodes: 2}' 'duration: 5m' 'faults: [{at: 60s..120s, kill: leader}]' >s.yaml
+ends_with 0,1 why s.yaml --no-advice --seed 112 --outage 1 --json
+takes ttl 44 45
+takes retry_interval 29 30
+ends_with 0,1 why s.yaml --no-advice --seed 112 --outage 1 --json --set lock.stored_as=session --set lock.lock_delay=20s
+takes ttl 44 45
+takes lock_delay 19.9 20.1
+takes retry_interval 9 10
+ends_with 0,1 why s.yaml --no-advice --seed 112 --outage 1 --json --set 'faults=[{at: 70s, stop: leader}]'
+takes ttl 0 0
+takes retry_interval 1 30
+printf '%s\n' 'algorithm: lease' 'lease: {lease_duration: 15s, renew_deadline: 12s, retry_period: 8s}' \
+    'cluster: {nodes: 2}' 'duration: 4m' 'faults: [{at: 60s..90s, crash: leader}]' >s.yaml
+ends_with 0,1 why s.yaml --no-advice --seed 2 --outage 1 --json
+takes lease_duration 14.9 15.1
+takes retry_period 14 15

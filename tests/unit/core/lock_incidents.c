@@ -29,7 +29,7 @@ static void expect_kinds(const char *options, const char *faults,
         if (kinds[i] >= LOCK_QUITS_AT_DEADLINE && kinds[i] <= LOCK_QUITS_AT_STORE_ERROR)
             cr_expect_eq(row->at, first->end);
     }
-    free(found.rows);
+    lock_incidents_clear(&found);
     finished_close(&f);
 }
 
