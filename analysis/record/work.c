@@ -10,20 +10,6 @@ const struct watchdog_row *work_kill_at(const struct run_result *r, node_id node
     return NULL;
 }
 
-const char *work_trigger_name(const struct run_result *r, const struct election_row *e)
-{
-    for (uint32_t i = r->leadership_count;
-         e->trigger == TRIGGER_CRASH && r->watchdog_kill_count > 0 && i-- > 0;) {
-        const struct leadership_row *l = &r->leaderships[i];
-        if (l->node != e->previous_leader || l->begin >= e->started)
-            continue;
-        if (l->end <= e->started && work_kill_at(r, l->node, l->end) != NULL)
-            return "watchdog";
-        break;
-    }
-    return election_trigger_names[e->trigger];
-}
-
 const char *work_kill_reason(const struct watchdog_row *kill)
 {
     return kill->state == WORK_WARM_UP ? " during its warm-up"

@@ -7,8 +7,6 @@
 
 /* The watchdog's kill at this instant, or NULL. NODE_NONE stands for any node. */
 const struct watchdog_row *work_kill_at(const struct run_result *r, node_id node, sim_ns at);
-/* The name of the election's trigger in a text: "watchdog" for a crash that was its kill. */
-const char *work_trigger_name(const struct run_result *r, const struct election_row *e);
 /* What follows "the watchdog killed n1", with a leading blank. */
 const char *work_kill_reason(const struct watchdog_row *kill);
 

@@ -2,10 +2,10 @@
 
 #include <string.h>
 
+#include "analysis/record/fault_links.h"
 #include "analysis/record/fault_target.h"
 #include "analysis/record/nonvoters.h"
 #include "analysis/record/phrase_node.h"
-#include "analysis/store/links.h"
 #include "analysis/store/stored_facts.h"
 #include "analysis/store/stored_invariants.h"
 #include "analysis/store/stored_problems.h"

@@ -14,8 +14,8 @@
 #include "analysis/problems/server_notes.h"
 #include "analysis/problems/untested.h"
 #include "analysis/problems/words.h"
+#include "analysis/record/fault_links.h"
 #include "analysis/record/phrase_node.h"
-#include "analysis/record/work.h"
 #include "analysis/runner/stored_repeat.h"
 
 /* ---- A problem ------------------------------------------------------------------------------- */
@@ -108,7 +108,7 @@ void why_election_to_screen(struct why_screen *screen, const struct why_election
 static void put_row(const struct run_record *record, const struct election_row *row)
 {
     text_printf("election %" PRIu32 " (%s, first candidacy at %s, ", row->number,
-                work_trigger_name(&record->result, row), phrase_instant(row->started).text);
+                link_trigger_name(record, row), phrase_instant(row->started).text);
     if (row->decided == TIME_NONE)
         text_printf("%s)", election_outcome_names[row->outcome]);
     else

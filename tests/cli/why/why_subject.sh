@@ -102,6 +102,14 @@ omits 'stepped down' # the followers time out in any case
 ends_with 0 why stalls.yaml --no-advice --set 'faults=[{every: 1s, for: 600ms, isolate: leader}]'
 matches '^How .* elections were won'
 omits failed:
+# A leader that answers too late is in no partition.
+for fault in 'busy: it, delay: 6s' 'latency: 6s, from: all, to: it' 'isolate: it'; do
+    printf '%s\n' 'algorithm: raft' 'raft: {election_timeout: 2500ms..5s, pre_vote: true, check_quorum: true}' 'cluster: {nodes: 3}' \
+        'duration: 1m' "faults: [{when: any leads, while_leading: true, $fault}]" >late.yaml
+    ends_with 0 why late.yaml --no-advice
+    kind=${fault%%:*}
+    says "all with the trigger \`${kind/isolate/partition}\`"
+done
 
 # A step-down also matters in the middle of an outage, whose parts are in the order of time.
 scenario 5 30s 'system: consul' 'consul: {raft_multiplier: 1}' 'expect: [downtime.max < 1s]' \

@@ -1,6 +1,7 @@
-#include "analysis/store/links.h"
+#include "analysis/record/fault_links.h"
 
 #include "analysis/record/fault_target.h"
+#include "analysis/record/work.h"
 
 #define CUTS (FAULT_CUTS | FAULT_HOLDS | FAULT_LOSES | FAULT_DELAYS | FAULT_DEFERS)
 #define AT_ONCE (20 * MILLISECOND)
@@ -151,4 +152,29 @@ uint32_t link_outage_to_fault(const struct run_record *record, uint32_t outage)
     }
     return fault_behind(
         record, (struct loss){o->begin, effects_behind(o->cause), leader_before(r, o->begin)});
+}
+
+static bool follows_watchdog_kill(const struct run_result *r, const struct election_row *e)
+{
+    for (uint32_t i = r->leadership_count; r->watchdog_kill_count > 0 && i-- > 0;) {
+        const struct leadership_row *l = &r->leaderships[i];
+        if (l->node == e->previous_leader && l->begin < e->started)
+            return l->end <= e->started && work_kill_at(r, l->node, l->end) != NULL;
+    }
+    return false;
+}
+
+const char *link_trigger_name(const struct run_record *record, const struct election_row *e)
+{
+    const struct run_result *r = &record->result;
+    const char *stored = election_trigger_names[e->trigger];
+    if (e->trigger == TRIGGER_CRASH && follows_watchdog_kill(r, e))
+        return "watchdog";
+    if (e->trigger != TRIGGER_PARTITION)
+        return stored;
+    const uint32_t fault = link_election_to_fault(record, (uint32_t) (e - r->elections));
+    const struct fault_kind *kind = fault == 0 ? NULL : fault_kinds[r->faults[fault - 1].kind];
+    if (kind != NULL && (kind->effects & CUTS) != 0)
+        return (kind->effects & FAULT_CUTS) != 0 ? stored : kind->name;
+    return scenario_has_effect(record->scenario, FAULT_CUTS) ? stored : "unreachable";
 }
