@@ -50,21 +50,11 @@ static void name_members(struct world *w, const struct node_set *set, bool first
             schedule_name_target(w, id);
 }
 
-/* The first member on the machine of a service, or NODE_NONE. */
-static node_id member_beside(const struct world *w, node_id service)
-{
-    const struct scenario *s = world_scenario(w);
-    for (node_id id = 0; s->host_count > 0 && id < world_node_count(w); id++)
-        if (scenario_same_host(s, id, service))
-            return id;
-    return NODE_NONE;
-}
-
 /* Adds the services on the machines of the set's members. */
 static void add_own_services(const struct world *w, struct node_set *set)
 {
     for (node_id id = world_node_count(w); id < total(w); id++) {
-        const node_id member = member_beside(w, id);
+        const node_id member = group_member_beside(world_scenario(w), id);
         if (member != NODE_NONE && node_set_has(set, member))
             node_set_add(set, id);
     }
@@ -75,7 +65,7 @@ static void add_services(const struct world *w, struct node_set *set)
 {
     add_own_services(w, set);
     for (node_id id = world_node_count(w); id < total(w); id++)
-        if (member_beside(w, id) == NODE_NONE)
+        if (group_member_beside(world_scenario(w), id) == NODE_NONE)
             node_set_add(set, id);
 }
 
@@ -179,7 +169,8 @@ static void draw_members(struct world *w, struct fault_instance *fault, uint32_t
     uint32_t left = membership_voter_count(w);
     clear(&fault->from);
     FOR_EACH_TARGET (id, fault) {
-        const node_id member = id < world_node_count(w) ? id : member_beside(w, id);
+        const node_id member
+            = id < world_node_count(w) ? id : group_member_beside(world_scenario(w), id);
         if (member == NODE_NONE || node_set_has(&fault->from, member))
             continue;
         node_set_add(&fault->from, member);

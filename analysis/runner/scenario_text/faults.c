@@ -10,6 +10,7 @@
 #include "scenarios/language/read/links.h"
 #include "scenarios/language/read/reader.h"
 #include "sim/engine/run_end.h"
+#include "sim/faults/schedule/occurrences.h"
 #include "sim/steps/step.h"
 
 #define FAULTS_MAX 8u
@@ -280,36 +281,41 @@ static double middle(struct sim_range range)
     return ((double) range.min + (double) range.max) / 2;
 }
 
-/* No occurrence of a recurring fault begins after this time. */
-static sim_ns end_of(const struct scenario *s, const struct fault_spec *f)
-{
-    return f->until > 0 && f->until < s->duration ? f->until : s->duration;
-}
-
 static const char *gap_of(const struct model *m, const struct fault_spec *f)
 {
     return f->gaps != NULL ? TEXT(m, "%s on average", phrase_time(f->at.min).text)
                            : TEXT(m, "%s", model_range(f->at).text);
 }
 
-static const char *how_often(const struct model *m, const struct fault_spec *f)
+static const char *times_text(const struct model *m, double count, bool is_exact)
 {
-    const struct scenario *s = m->s;
-    const sim_ns end = end_of(s, f);
+    if (count < 1)
+        return "rarely";
+    if (count == 1)
+        return is_exact ? "once" : "about once";
+    return TEXT(m, "%s%s times", is_exact ? "" : "about ", phrase_count((uint64_t) count).text);
+}
+
+/* A run begins somewhere inside a gap between two stalls, but at the start of a fault's gap. */
+static const char *how_often(const struct model *m, const struct fault_spec *f, bool is_stall)
+{
+    const char *every = TEXT(m, "every %s", gap_of(m, f));
+    if (m->s->ends_with_steps)
+        return every;
+    const sim_ns end = occurrences_end(m->s, f);
     const struct sim_range first = fault_first_time(f);
+    const bool begins_at_random = is_stall || occurrences_begin_after_drawn_gap(f);
+    if (!begins_at_random && first.min >= end)
+        return TEXT(m, "never, %s", every);
     const bool has_fixed_gap = f->gaps == NULL && f->at.min == f->at.max && !f->wait_for_leader;
-    const bool is_exact = has_fixed_gap && first.min == first.max;
-    const double gaps = ((double) end - middle(first)) / middle(f->at);
-    const double count = fmax(is_exact ? ceil(gaps) : round(gaps + 0.5), 0);
-    const char *every = gap_of(m, f);
-    if (s->ends_with_steps)
-        return TEXT(m, "every %s", every);
-    return TEXT(m, "%s, every %s",
-                count == 0   ? (is_exact || first.min >= end ? "never" : "rarely")
-                : count == 1 ? (is_exact ? "once" : "about once")
-                             : TEXT(m, "%s%s times", is_exact ? "" : "about ",
-                                    phrase_count((uint64_t) count).text),
-                every);
+    if (!begins_at_random && has_fixed_gap && first.min == first.max && f->at.min > 0) {
+        const sim_ns count = (end - 1 - first.min) / f->at.min + 1;
+        return TEXT(m, "%s, %s", times_text(m, (double) count, true), every);
+    }
+    const double gaps = ((double) end - middle(first)) / fmax(middle(f->at), 1);
+    const bool has_no_memory = f->gaps != NULL && f->gaps->kind == DISTRIBUTION_EXPONENTIAL;
+    const double count = round(gaps + (is_stall || has_no_memory ? 1 : 0.5));
+    return TEXT(m, "%s, %s", times_text(m, count, false), every);
 }
 
 /* Appends what limits a recurring fault. */
@@ -320,7 +326,7 @@ static const char *with_limits(const struct model *m, const struct fault_spec *f
         text = TEXT(m, "%s, with a chance of %s", text, model_rate(f->chance).text);
     if (f->has_first)
         text = TEXT(m, "%s from %s", text, model_range(f->first).text);
-    return has_end ? TEXT(m, "%s until %s", text, model_time(end_of(m->s, f)).text) : text;
+    return has_end ? TEXT(m, "%s until %s", text, model_time(occurrences_end(m->s, f)).text) : text;
 }
 
 /* The action that begins a fault, in the user's words; `any` gets its noun. */
@@ -339,7 +345,7 @@ static const char *when_it_begins(const struct model *m, const struct fault_spec
     const struct yaml *action = yaml_find(entry, "when", NULL);
     if (!f->recurring)
         return TEXT(m, "once, at %s", model_range(f->at).text);
-    const char *text = action != NULL ? trigger_of(m, action) : how_often(m, f);
+    const char *text = action != NULL ? trigger_of(m, action) : how_often(m, f, false);
     return with_limits(m, f, text, f->until > 0 || !m->s->ends_with_steps);
 }
 
@@ -404,7 +410,7 @@ static void write_stalls(struct model *m)
         pairs[count - 1] = (struct model_pair){
             is_recorded ? TEXT(m, "as recorded, %u in %s", h->recording->count,
                                phrase_time(h->recording->period).text)
-                        : how_often(m, &h->fault),
+                        : how_often(m, &h->fault, true),
             next - i > 1 ? TEXT(m, "%s; likewise %u more, independently", what, next - i - 1)
                          : what};
     }
@@ -488,7 +494,7 @@ static const char *fault_briefly(const struct model *m, const struct fault_spec 
         what = TEXT(m, "%s, every %s", what, gap_of(m, f));
     else
         what = TEXT(m, "%s, repeatedly", what);
-    return with_times ? with_limits(m, f, what, end_of(m->s, f) < m->s->duration) : what;
+    return with_times ? with_limits(m, f, what, occurrences_end(m->s, f) < m->s->duration) : what;
 }
 
 const char *model_fault_briefly(struct arena *arena, const struct scenario *scenario,

@@ -5,8 +5,36 @@
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/read/links.h"
 #include "scenarios/language/read/reader.h"
+#include "sim/faults/schedule/groups.h"
 
 #define GROUPS_MAX 12u
+
+/* Whether `leader_region` selects this service, if the right member leads. */
+static bool can_be_in_leader_region(const struct scenario *s, node_id service)
+{
+    for (node_id id = 0; s->region_of != NULL && id < s->nodes; id++)
+        if (s->region_of[id] != NODE_NONE && s->region_of[id] == s->region_of[service])
+            return true;
+    return false;
+}
+
+/* Takes the services that a `leader_region` can select out of `is_left`, and names them. */
+static const char *take_regional_services(const struct model *m, const struct groups *g,
+                                          bool *is_left)
+{
+    const struct scenario *s = m->s;
+    bool *is_taken = arena_array(m->arena, s->nodes + s->services, sizeof *is_taken);
+    bool has_leader_region = false;
+    for (const struct selector *group = g->listed; group < g->listed + g->count; group++)
+        for (uint32_t i = 0; i < group->count; i++)
+            has_leader_region |= group->items[i].kind == SELECTOR_LEADER_REGION;
+    for (node_id id = s->nodes; has_leader_region && id < s->nodes + s->services; id++)
+        if (can_be_in_leader_region(s, id)) {
+            is_taken[id] = true;
+            is_left[id] = false;
+        }
+    return model_nodes(m, is_taken);
+}
 
 /* Takes the nodes that the group names out of `is_left`. Adds to `drawn` how many more nodes of
  * each class its words select. */
@@ -67,14 +95,6 @@ static const struct selector *group_of_services(const struct model *m, const str
     return s->services > 0 && divides_all && !names_service ? largest : NULL;
 }
 
-static bool is_beside_member(const struct scenario *s, node_id service)
-{
-    for (node_id id = 0; s->host_count > 0 && id < s->nodes; id++)
-        if (scenario_same_host(s, id, service))
-            return true;
-    return false;
-}
-
 /* Takes the services on the machines of members, or else the others, out of `is_left`, and names
  * them. */
 static const char *take_services(const struct model *m, bool *is_left, bool beside_members)
@@ -82,7 +102,7 @@ static const char *take_services(const struct model *m, bool *is_left, bool besi
     const struct scenario *s = m->s;
     bool *is_taken = arena_array(m->arena, s->nodes + s->services, sizeof *is_taken);
     for (node_id id = s->nodes; id < s->nodes + s->services; id++)
-        if (is_beside_member(s, id) == beside_members) {
+        if ((group_member_beside(s, id) != NODE_NONE) == beside_members) {
             is_taken[id] = true;
             is_left[id] = false;
         }
@@ -107,6 +127,13 @@ static const char *sides_text(const struct model *m, unsigned count, const char 
                 bar + strlen(" | "), length);
 }
 
+static const char *with_own_members(const struct model *m, const char *text, const char *services)
+{
+    return *services == '\0' || m->is_brief
+               ? text
+               : TEXT(m, "%s; %s with the member on its machine", text, services);
+}
+
 static const char *listed_groups(const struct model *m, const struct groups *g, const char *length)
 {
     const struct scenario *s = m->s;
@@ -117,6 +144,7 @@ static const char *listed_groups(const struct model *m, const struct groups *g, 
         is_left[id] = true;
     for (const struct selector *group = g->listed; group < g->listed + g->count; group++)
         take_group(m, group, is_left, drawn);
+    const char *regional = take_regional_services(m, g, is_left);
     const struct selector *with_services = group_of_services(m, g, is_left, drawn);
     for (const struct selector *group = g->listed; group < g->listed + g->count; group++) {
         const char *services = group == with_services ? take_services(m, is_left, false) : "";
@@ -131,17 +159,27 @@ static const char *listed_groups(const struct model *m, const struct groups *g, 
     if (count < 2)
         return "nothing is partitioned: all nodes are in one group";
     text = sides_text(m, count, length, text, rest);
-    return *beside == '\0' || m->is_brief
-               ? text
-               : TEXT(m, "%s; %s with the member on its machine", text, beside);
+    if (*regional != '\0' && !m->is_brief)
+        text = TEXT(m, "%s; %s: with the leader if in its region", text, regional);
+    return with_own_members(m, text, beside);
+}
+
+/* `first` is the side that also gets the services that share no machine with a member. */
+static const char *drawn_groups(const struct model *m, const char *first, const char *length)
+{
+    const struct scenario *s = m->s;
+    bool *is_left = arena_array(m->arena, s->nodes + s->services, sizeof *is_left);
+    const char *beside = take_services(m, is_left, true);
+    const char *others = take_services(m, is_left, false);
+    /* A brief text must be the same for designs with and without a service. */
+    if (*others != '\0' && !m->is_brief)
+        first = TEXT(m, "%s with %s", first, *beside == '\0' ? model_services(m) : others);
+    return with_own_members(m, sides_text(m, 2, length, first, "the rest"), beside);
 }
 
 const char *groups_text(const struct model *m, const struct groups *g, const char *length)
 {
     const char *of = model_selector(m, &g->of, NULL);
-    /* A brief text must be the same for designs with and without a service. */
-    const bool names_services = m->s->services > 0 && !m->is_brief;
-    const char *services = names_services ? TEXT(m, " with %s", model_services(m)) : "";
     switch ((enum groups_kind) g->kind) {
     case GROUPS_LISTED:
         return listed_groups(m, g, length);
@@ -153,12 +191,9 @@ const char *groups_text(const struct model *m, const struct groups *g, const cha
     case GROUPS_RING:
         return TEXT(m, "a ring%s: each member reaches only its two neighbours", length);
     case GROUPS_HALVES:
-        return sides_text(m, 2, length, TEXT(m, "a random half%s", services), "the rest");
+        return drawn_groups(m, "a random half", length);
     case GROUPS_MAJORITY:
-        return sides_text(m, 2, length,
-                          TEXT(m, "a random majority%s%s",
-                               g->of.count > 0 ? TEXT(m, " around %s", of) : "", services),
-                          "the rest");
+        return drawn_groups(m, model_join(m, "a random majority", " around ", of), length);
     }
     sim_unreachable();
 }

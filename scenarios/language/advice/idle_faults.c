@@ -2,6 +2,7 @@
  * as a crash of the leader before the first election, is for sim/faults/schedule/misses.c. */
 #include "scenarios/language/advice/look.h"
 #include "scenarios/language/read/reader.h"
+#include "sim/faults/schedule/occurrences.h"
 #include "sim/steps/step.h"
 
 extern const struct fault_kind duplicate_fault;
@@ -11,7 +12,7 @@ extern const struct fault_kind duplicate_fault;
 static const char *idle_by_time(const struct scenario *s, const struct fault_spec *f)
 {
     const bool is_undone = fault_kinds[f->kind]->duration == FAULT_LASTING;
-    const bool is_drawn = f->gaps != NULL && !f->has_first;
+    const bool is_drawn = occurrences_begin_after_drawn_gap(f);
     const struct sim_range first = fault_first_time(f);
     if (!is_drawn && f->until > 0 && first.min >= f->until)
         return "never begins: `every` must be shorter than `until`";

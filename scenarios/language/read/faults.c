@@ -9,6 +9,7 @@
 #include "scenarios/language/text/characters.h"
 #include "scenarios/language/text/units.h"
 #include "scenarios/language/text/words.h"
+#include "sim/faults/schedule/occurrences.h"
 #include "sim/machine/clock.h"
 
 bool find_fault_kind(const char *name, uint32_t *index)
@@ -283,7 +284,7 @@ static void check_bounds(struct reader *r, const struct yaml *entry, const struc
 
 sim_ns fault_span(const struct scenario *s, const struct fault_spec *spec)
 {
-    const sim_ns end = spec->until > 0 && spec->until < s->duration ? spec->until : s->duration;
+    const sim_ns end = occurrences_end(s, spec);
     return end > spec->first.min ? end - spec->first.min : 0;
 }
 

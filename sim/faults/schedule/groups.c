@@ -23,6 +23,14 @@ enum group_claim group_claim_of(const struct selector_item *item)
     }
 }
 
+node_id group_member_beside(const struct scenario *s, node_id service)
+{
+    for (node_id id = 0; s->host_count > 0 && id < s->nodes; id++)
+        if (scenario_same_host(s, id, service))
+            return id;
+    return NODE_NONE;
+}
+
 static bool has_only_names(const struct groups *groups)
 {
     for (uint32_t i = 0; i < groups->count; i++)

@@ -9,10 +9,15 @@
 #define CONCLAVE_SIM_GROUPS_H
 
 #include "sim/cluster/select_list.h"
+#include "sim/scenario.h"
 
 enum group_claim { CLAIM_ROLE, CLAIM_NAME, CLAIM_ANY, CLAIM_COUNT }; /* strongest first */
 
 enum group_claim group_claim_of(const struct selector_item *item);
+
+/* The first member on the machine of a service, or NODE_NONE. Where a partition places the services
+ * itself, the service stays on this member's side. */
+node_id group_member_beside(const struct scenario *s, node_id service);
 
 struct grouping {
     struct world *world;

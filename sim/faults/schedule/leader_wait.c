@@ -1,6 +1,7 @@
 #include "sim/faults/schedule/leader_wait.h"
 
 #include "sim/cluster/select_list.h"
+#include "sim/faults/schedule/occurrences.h"
 #include "sim/observe/collector.h"
 #include "sim/observe/elections.h"
 
@@ -99,7 +100,7 @@ void leader_wait_look(struct world *w)
         const struct fault_spec *f = &w->scenario->faults[waiting[i]];
         if (!ends_wait(w, f))
             waiting[kept++] = waiting[i];
-        else if (due < w->scenario->duration && (f->until == 0 || due < f->until))
+        else if (due < occurrences_end(w->scenario, f))
             world_push(w, due, EVENT_FAULT_BEGIN, waiting[i]);
     }
     w->leader_waits.count = kept;
