@@ -22,9 +22,10 @@ static const struct wait_rule waits[] = {
      .repeats = true, .most = 250},
     {"retry", NEXT_ATTEMPT, .with = WAIT_AFTER_HANDOVER, .only_if = "load_aware", .repeats = true,
      .most = 250},
-    /* One attempt sees the last renewal, and one the expiry. Each can come 2.2 periods late. */
+    /* One attempt sees the last renewal, and one the expiry. Each can come 2.2 periods late. With
+     * an expiry by wall clocks, their skew could explain that time as well. */
     {"retry", LEASE_EXPIRY, .without = WAIT_LEADS, .repeats = true, .least = 100, .most = 450,
-     .beyond = NEXT_ATTEMPT},
+     .beyond = NEXT_ATTEMPT, .unless = "expiry"},
     {"retry", LEASE_EXPIRY, .without = WAIT_AFTER_CANDIDACY | WAIT_AFTER_BLOCKAGE | WAIT_LEADS,
      LENGTH_EXPIRY},
     {"retry", LEASE_EXPIRY, .without = WAIT_LEADS, .least = 80, LENGTH_EXPIRY},

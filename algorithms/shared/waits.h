@@ -41,6 +41,7 @@ struct wait_rule {
     const char *text;
     uint32_t with, without; /* sets of enum wait_fact: all of these, and none of those */
     const char *only_if;    /* a switch that must be on; or NULL */
+    const char *unless;     /* one that must be off; or NULL */
     /* The rule does not hold if the wait is shorter or longer than this percentage of the product
      * of the options. 0: no limit. */
     uint32_t least, most;

@@ -101,6 +101,13 @@ static bool length_fits(const struct scenario *s, const struct wait_rule *rule,
     return rule->most == 0 || length * 100 <= most * rule->most;
 }
 
+static bool is_on(const struct scenario *s, const char *name, const struct timer_wait *wait)
+{
+    const struct field *option = option_named(s->algorithm, name, strlen(name));
+    sim_assert(option != NULL);
+    return most_of(option, s->configs[owner_of(s, option, wait->node, wait->holder)]) != 0;
+}
+
 static bool holds(const struct scenario *s, const struct wait_rule *rule,
                   const struct timer_wait *wait)
 {
@@ -109,13 +116,9 @@ static bool holds(const struct scenario *s, const struct wait_rule *rule,
         return false;
     if ((wait->facts & ~rule->with & WAIT_STALLS_WRITES) != 0)
         return false;
-    if (rule->only_if != NULL) {
-        const struct field *option
-            = option_named(s->algorithm, rule->only_if, strlen(rule->only_if));
-        sim_assert(option != NULL);
-        if (most_of(option, s->configs[owner_of(s, option, wait->node, wait->holder)]) == 0)
-            return false;
-    }
+    if ((rule->only_if != NULL && !is_on(s, rule->only_if, wait))
+        || (rule->unless != NULL && is_on(s, rule->unless, wait)))
+        return false;
     return length_fits(s, rule, wait);
 }
 

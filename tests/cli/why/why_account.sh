@@ -49,3 +49,6 @@ printf '%s\n' 'algorithm: lease' 'lease: {lease_duration: 15s, renew_deadline: 1
 ends_with 0,1 why s.yaml --no-advice --seed 2 --outage 1 --json
 takes lease_duration 14.9 15.1
 takes retry_period 14 15
+ends_with 0,1 why s.yaml --no-advice --seed 2 --outage 1 --json --set lease.expiry=wall_clock --set lease.retry_period=2s \
+    --set 'faults=[{at: 50s, clock_jump: leader, by: 7s}, {at: 60s, crash: leader}]'
+takes retry_period 0 4.4
