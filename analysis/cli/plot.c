@@ -12,7 +12,7 @@ static const struct cli_option option_kind
     = {"--kind", VALUE_TEXT, FILE_NONE, "KIND", "default: by the runs; see `conclave list plots`"};
 static const struct cli_option option_style
     = {"--style", VALUE_TEXT, FILE_NONE, "STYLE",
-       "of a distribution: box (default), histogram, cdf, tail (up to 8 curves)"};
+       "of a distribution: cdf (default) or tail, for up to 8 variants; box, histogram"};
 static const struct cli_option option_csv
     = {"--csv", VALUE_TEXT, FILE_CSV, "FILE",
        "write the data of the plot as CSV, in seconds and fractions of 1"};
@@ -41,8 +41,7 @@ static const struct cli_option option_size
     = {"--size", VALUE_TEXT, FILE_NONE, "WxH",
        "800x600 (pixels), 8.5cmx6cm, 3.3inx2in, or only a width"};
 static const struct cli_option option_no_notes
-    = {"--no-notes", VALUE_FLAG, FILE_NONE, NULL,
-       "print the notes for a caption, and do not draw them"};
+    = {"--no-notes", VALUE_FLAG, FILE_NONE, NULL, "omit the line of setup below the title"};
 
 static const char *const styles[] = {[STYLE_BOX] = "box",
                                      [STYLE_HISTOGRAM] = "histogram",
@@ -103,7 +102,7 @@ static enum exit_status choose_format(const struct cli *cli, const char **pictur
 static enum exit_status read_style(const char *name, enum plot_style *style)
 {
     for (*style = STYLE_BOX; *style <= STYLE_TAIL; ++*style)
-        if (name == NULL || strcmp(name, styles[*style]) == 0)
+        if (strcmp(name != NULL ? name : "cdf", styles[*style]) == 0)
             return EXIT_WELL;
     return cli_fail(EXIT_USAGE, "--style takes box, histogram, cdf or tail, not `%s`", name);
 }
@@ -122,7 +121,7 @@ static enum exit_status read_looks(const struct cli *cli, struct plot_request *r
     request->y_range_count = cli_get(cli, &option_y_range)->count;
     request->labels = cli_get(cli, &option_label)->texts;
     request->label_count = cli_get(cli, &option_label)->count;
-    to->notes_apart = cli_given(cli, &option_no_notes);
+    to->omits_setup = cli_given(cli, &option_no_notes);
     if (axes != NULL) {
         const bool both = strcmp(axes, "xy") == 0;
         request->x_log = both || strcmp(axes, "x") == 0 ? LOG_YES : LOG_NO;
@@ -134,6 +133,7 @@ static enum exit_status read_looks(const struct cli *cli, struct plot_request *r
         return cli_fail(EXIT_USAGE, "--size needs an image file; add -o FILE.svg (or .png, .pdf)");
     if (size != NULL && !canvas_size_read(size, &to->format.size, &failure))
         return cli_fail_with(&failure);
+    request->has_style = cli_given(cli, &option_style);
     return read_style(cli_text(cli, &option_style), &request->style);
 }
 
@@ -303,10 +303,10 @@ const struct command plot_command = {
       "writes the gnuplot program with its data, for you to edit.\n\n"
       "A scenario, a single stored run or --seed gives a plot over time, --style a distribution,\n"
       "and anything else the overview. The run of a scenario is not stored.\n"
-      "The overview of a sweep over timeouts has the answer of `compare` as its title.\n"
+      "The overview has the choice of `compare` as its title. The caption goes to standard error.\n"
       "--variant, repeatable, selects variants by the names that `conclave compare` prints,\n"
       "or by a part of these names: --variant raft. A scenario needs whole names.\n\n"
-      "--size 8.5cm fits one column of a paper. An axis is logarithmic if its values are\n"
+      "--size 8.5cm --title '' fits one column of a paper. An axis is logarithmic if its values are\n"
       "positive and span a wide range. In a heatmap, --log y sets the colour scale.\n"
       "`overview`, `sensitivity`, `messages` and `heatmap` draw a panel for each --metric.\n"
       "The first three have a curve for each value of --series over --x, and up to 16 panels for\n"

@@ -16,6 +16,7 @@
 #define PIPE_COLUMNS 100 /* if the output has no width */
 #define TERMINAL_COLUMNS_MAX 240
 #define USUAL_EMS 55 /* the width of a large picture whose size is given in pixels */
+#define PLAIN_EMS 44 /* that of a single panel without a given size */
 #define FEW_EMS 40   /* a phone of 390 pixels then shows letters of nearly 10 pixels */
 
 static const struct {
@@ -109,19 +110,29 @@ static double font_for(const struct chart *chart, struct canvas_size size)
 /* A sheet of the given size, for letters of `font` in the unit of that size. */
 static struct sheet sheet_for(struct canvas_size size, double font)
 {
-    const double points = size.in_points ? font : font / media[MEDIUM_SVG].per_point;
     return (struct sheet){.width = size.width / font,
                           .height = size.height / font,
                           .is_narrow = size.in_points ? size.width < NARROW_POINTS
-                                                      : size.width < NARROW_PIXELS,
-                          .has_small_type = points * SHEET_SMALL >= PAPER_FONT};
+                                                      : size.width < NARROW_PIXELS};
+}
+
+/* A figure for one column of a paper is no taller than wide, if its texts allow that. */
+static struct frame squared(struct frame tall)
+{
+    struct sheet square = tall.sheet;
+    if (square.height <= square.width)
+        return tall;
+    square.height = square.width;
+    const struct frame frame = frame_make(tall.chart, square);
+    square.height += frame.lacks_height;
+    return frame.lacks_height > 0 ? frame_make(tall.chart, square) : frame;
 }
 
 static double usual_width(const struct chart *chart)
 {
     if (chart->panels->board != NULL)
         return fmin(fmax(board_usual_width(chart->panels->board), COLUMN), 2 * COLUMN);
-    return chart->wide ? 2 * COLUMN : COLUMN;
+    return chart->wide ? USUAL_EMS : PLAIN_EMS;
 }
 
 struct canvas canvas_make(const struct chart *chart, enum canvas_medium medium,
@@ -151,11 +162,9 @@ struct canvas canvas_make(const struct chart *chart, enum canvas_medium medium,
         c.shrunk = pow(0.97, round);
         const double font = font_for(chart, size) * c.shrunk;
         c.font = font * unit;
-        struct sheet sheet = sheet_for(size, font);
-        c.frame = frame_make(chart, sheet);
-        sheet.is_short = c.frame.lacks_height > 0; /* fewer words are better than smaller ones */
-        if (sheet.is_short)
-            c.frame = frame_make(chart, sheet);
+        c.frame = frame_make(chart, sheet_for(size, font));
+        if (size.height == 0 && size.in_points && c.frame.sheet.is_narrow)
+            c.frame = squared(c.frame);
         if (c.frame.lacks_width <= 0 && c.frame.lacks_height <= 0)
             break;
     }

@@ -6,7 +6,7 @@
 
 enum canvas_medium { MEDIUM_SVG, MEDIUM_PNG, MEDIUM_PDF, MEDIUM_TERMINAL };
 
-/* All zero is the usual size: that of one column of a paper, 8.5 cm with letters of 7 pt. */
+/* All zero is the usual size: as wide as the chart needs, with letters of 7 pt. */
 struct canvas_size {
     double width, height; /* height 0: what the chart needs */
     bool in_points;       /* 72 to the inch; otherwise pixels */

@@ -3,14 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/array.h"
-#include "analysis/plot/legend.h"
-#include "analysis/record/labels.h"
+#include "analysis/compare/answer/marks.h"
 #include "analysis/store/read/metrics.h"
 #include "sim/observe/metric_traits.h"
-
-#define NAMED_MAX 3u    /* series in the legend's entry of hollow symbols */
-#define HOLE_SHARE 0.55 /* of the width of a hollow symbol */
 
 void caveats_add(struct caveats *caveats, const struct plot_run *run)
 {
@@ -18,11 +13,11 @@ void caveats_add(struct caveats *caveats, const struct plot_run *run)
     caveats->untested += run->untested;
     caveats->never_led += run->never_led;
     caveats->ended_early += run->ended_early;
-    caveats->storms += run->storms;
+    caveats->violation |= run->violation;
     caveats->split_brain |= run->split_brain;
-    caveats->late_writes = (caveats->late_writes || run->late_writes) && !caveats->split_brain;
+    caveats->double_grants |= run->double_grants;
+    caveats->stale_writes |= run->stale_writes;
     caveats->lost_writes |= run->lost_writes;
-    caveats->unmarked_losses |= run->unmarked_losses;
     caveats->unmeasured_losses |= run->unmeasured_losses;
     caveats->simulated += run->ended_early ? 0 : run->duration;
     caveats->run = run;
@@ -62,109 +57,46 @@ struct caveats caveats_of_series(const struct plot_runs *runs, unsigned series)
     return caveats;
 }
 
+const char *caveats_hazard(struct chart *chart, struct caveats c)
+{
+    const bool has[FAILURE_MARK_COUNT] = {[FAILURE_VIOLATION] = c.violation,
+                                          [FAILURE_SPLIT_BRAIN] = c.split_brain,
+                                          [FAILURE_DOUBLE_GRANTS] = c.double_grants,
+                                          [FAILURE_STALE_WRITES] = c.stale_writes,
+                                          [FAILURE_LOST_WRITES] = c.lost_writes};
+    for (unsigned mark = 0; mark < FAILURE_MARK_COUNT; mark++)
+        if (has[mark])
+            return chart_words(chart, "%s", mark_words[mark].heading);
+    return NULL;
+}
+
 const char *caveats_words(struct chart *chart, struct caveats c)
 {
-    const struct {
-        const char *words;
-        bool applies;
-    } all[] = {{"runs without a leader", c.never_led > 0},
-               {LABEL_STORMS, c.storms > 0},
-               {LABEL_SPLIT_BRAIN, c.split_brain},
-               {LATE_WRITES_LABEL, c.late_writes},
-               {"not fully tested", c.untested > c.never_led}};
+    const char *const all[] = {caveats_hazard(chart, c),
+                               c.never_led > 0 ? chart_words(chart, "runs without a leader") : NULL,
+                               c.untested > c.never_led ? "not fully tested" : NULL};
     const char *words = "";
     if (caveats_never_led(c))
         return chart_words(chart, "no leader");
     for (size_t i = 0; i < sizeof all / sizeof *all; i++)
-        if (all[i].applies)
-            words = chart_words(chart, "%s%s%s", words, *words != '\0' ? ", " : "", all[i].words);
+        if (all[i] != NULL)
+            words = chart_words(chart, "%s%s%s", words, *words != '\0' ? ", " : "", all[i]);
     return words;
 }
 
-static const char *sign_if(struct chart *chart, bool applies, const char *sign, const char *words)
+const char *caveats_doubt(struct chart *chart, struct caveats c)
 {
-    if (applies)
-        chart_caution(chart, chart_words(chart, "%s: %s", sign, words));
-    return applies ? sign : "";
-}
-
-const char *caveats_signs(struct chart *chart, struct caveats c, bool can_be_hollow)
-{
-    const bool has_led = !caveats_never_led(c);
-    const char *split = sign_if(chart, c.split_brain && !can_be_hollow, "!", LABEL_SPLIT_BRAIN);
-    const char *late = sign_if(chart, c.late_writes, "‡", LATE_WRITES_LABEL);
-    const char *lost = sign_if(chart, c.lost_writes, "§", LABEL_LOST_WRITES);
-    const char *storms = sign_if(chart, c.storms > 0 && has_led, "~", LABEL_STORMS);
-    const bool is_untested = has_led && (c.untested > 0 || c.never_led > 0);
-    return chart_words(chart, "%s%s%s%s%s", split, late, lost, storms,
-                       sign_if(chart, is_untested, "†", "not fully tested"));
-}
-
-void caveats_mark(struct chart *chart, struct chart_panel *panel, struct point_marks *marks,
-                  struct marked_point point)
-{
-    const struct caveats *c = &point.caveats;
-    const char *bound = caveats_bound(chart, point.is_bound);
-    const struct chart_dot signs
-        = {point.x, point.y,
-           .signs = chart_words(chart, "%s%s", bound, caveats_signs(chart, *c, true))};
-    if (*signs.signs != '\0')
-        ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, signs);
-    if (!c->split_brain)
-        return;
-    marks->split_brain = true;
-    if (c->run->series < CHART_LOOKS)
-        marks->is_hollow[c->run->series] = true;
-    const struct chart_dot hole
-        = {point.x, point.y,
-           .style = arena_format(&chart->arena,
-                                 "linecolor rgb 'white' pointtype hollow(%u) pointsize %.2f * dot",
-                                 point.look + 1, HOLE_SHARE * point.size)};
-    ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, hole);
-}
-
-void caveats_count(struct point_marks *marks, struct caveats caveats)
-{
-    marks->variants += caveats.runs > 0;
-    marks->with_unmarked_losses += caveats.unmarked_losses;
-    marks->with_unmeasured_losses += caveats.unmeasured_losses && !caveats.unmarked_losses;
-    marks->without_leader += caveats.never_led > 0;
-}
-
-/* Points can cover each other, and then a hole alone does not show whose it is. */
-static const char *hollow_text(struct chart *chart, const struct point_marks *m,
-                               const struct plot_runs *runs)
-{
-    const char *meaning = "hollow: " LABEL_SPLIT_BRAIN;
-    const char *text = meaning;
-    unsigned count = 0;
-    if (runs == NULL || runs->series_count > CHART_LOOKS)
-        return meaning;
-    for (unsigned i = 0; i < runs->series_count; i++)
-        if (m->is_hollow[i])
-            text = chart_words(chart, "%s%s %s", text, count++ > 0 ? ";" : " of",
-                               names_of_series(chart, runs, i));
-    return count <= NAMED_MAX && count < runs->series_count ? text : meaning;
-}
-
-void caveats_explain(struct chart *chart, const struct point_marks *m, const struct plot_runs *runs)
-{
-    if (m->split_brain)
-        chart_entry(chart, (struct chart_entry){
-                               hollow_text(chart, m, runs),
-                               .point = "linecolor rgb grey pointtype outline pointsize dot"});
-    if (m->with_unmarked_losses > 0)
-        chart_caution(chart,
-                      chart_words(chart, "Lost writes in %u of %u variants; not measured in %u",
-                                  m->with_unmarked_losses, m->variants, m->with_unmeasured_losses));
-    if (m->without_leader > 0)
-        chart_note(chart, "Runs without a leader in %u of %u variants.", m->without_leader,
-                   m->variants);
+    if (caveats_never_led(c) || (c.untested == 0 && c.never_led == 0))
+        return "";
+    chart_caution(chart, "†: not fully tested");
+    return "†";
 }
 
 const char *caveats_bound(struct chart *chart, bool at_least)
 {
-    return sign_if(chart, at_least, "≥", "a lower bound, because a run ended first");
+    if (at_least)
+        chart_note(chart, "≥: a lower bound, because a run ended first.");
+    return at_least ? "≥" : "";
 }
 
 /* "`faults.0`" becomes "fault 1", as in the names of variants. */

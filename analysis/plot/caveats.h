@@ -7,10 +7,10 @@
 #include "analysis/plot/runs.h"
 #include "analysis/variants/table.h"
 
-struct caveats {                                             /* of a point, a cell or a series */
-    unsigned runs, untested, never_led, ended_early, storms; /* numbers of runs */
-    /* In some run; see struct plot_run. `late_writes` is false if there is split brain. */
-    bool split_brain, late_writes, lost_writes, unmarked_losses, unmeasured_losses;
+struct caveats {                                     /* of a point, a cell or a series */
+    unsigned runs, untested, never_led, ended_early; /* numbers of runs */
+    /* In some run; see struct plot_run. */
+    bool violation, split_brain, double_grants, stale_writes, lost_writes, unmeasured_losses;
     double simulated;           /* seconds of the complete runs */
     const struct plot_run *run; /* one of them */
 };
@@ -31,39 +31,14 @@ bool caveats_rule_out(struct caveats caveats, const struct metric_info *metric);
 
 struct caveats caveats_of_series(const struct plot_runs *runs, unsigned series);
 
-/* "split brain, storms", or "". */
+/* The worst way in which a run was unsafe, such as "split brain"; or NULL. */
+const char *caveats_hazard(struct chart *chart, struct caveats caveats);
+/* That, and what the runs did not test: "split brain, not fully tested"; or "". */
 const char *caveats_words(struct chart *chart, struct caveats caveats);
+/* Returns "†" if some runs did not test the scenario, or "". Explains the mark in the footer. */
+const char *caveats_doubt(struct chart *chart, struct caveats caveats);
 
-#define LATE_WRITES_LABEL "late writes"
-
-struct marked_point {
-    double x, y;
-    struct caveats caveats;
-    bool is_bound;
-    unsigned look;
-    double size; /* of its symbol; 1 is the usual one */
-};
-
-struct point_marks {             /* of a whole chart; all zero at first */
-    bool split_brain;            /* some symbol is hollow */
-    bool is_hollow[CHART_LOOKS]; /* by series */
-    unsigned variants, without_leader, with_unmarked_losses, with_unmeasured_losses;
-};
-
-/* The signs that follow a value, such as "~†"; or "". Explains them in the footer. Split brain gets
- * the sign of the tables unless a hollow symbol can show it. */
-const char *caveats_signs(struct chart *chart, struct caveats caveats, bool can_be_hollow);
-/* Makes a point hollow for split brain, and gives it the signs of its other caveats. */
-void caveats_mark(struct chart *chart, struct chart_panel *panel, struct point_marks *marks,
-                  struct marked_point point);
-/* Counts the caveats of a variant that get no mark. */
-void caveats_count(struct point_marks *marks, struct caveats caveats);
-/* Explains the marks in the legend, and puts the counts into the notes. With `runs`, which can be
- * NULL, the legend says whose the hollow symbols are, if only a few series have them. */
-void caveats_explain(struct chart *chart, const struct point_marks *marks,
-                     const struct plot_runs *runs);
-
-/* Returns "≥" for a lower bound, or "". Explains the mark in the footer. */
+/* Returns "≥" for a lower bound, or "". Explains the mark in the caption. */
 const char *caveats_bound(struct chart *chart, bool at_least);
 
 /* What the runs did not test, and why, without advice and the last full stop; or "". */

@@ -94,6 +94,22 @@ void chart_caution(struct chart *chart, const char *text)
     ARRAY_APPEND(&chart->arena, chart->cautions, chart->caution_count, text);
 }
 
+const char *chart_caption(struct chart *chart)
+{
+    if (chart->experiment == NULL || chart->notes == NULL) {
+        const char *one = chart->notes != NULL ? chart->notes : chart->experiment;
+        return one != NULL ? one : "";
+    }
+    return arena_format(&chart->arena, "%s %s", chart->experiment, chart->notes);
+}
+
+void chart_omit_setup(struct chart *chart)
+{
+    chart->reason = NULL;
+    for (unsigned i = 0; i < CHART_SETUPS; i++)
+        chart->setups[i] = NULL;
+}
+
 void chart_remark(struct chart *chart, const char *text)
 {
     chart_entry(chart, (struct chart_entry){.text = text});

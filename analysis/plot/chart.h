@@ -1,4 +1,4 @@
-/* The contents of a picture, for gnuplot and for CSV: its title, axes, legend and notes, and the
+/* The contents of a picture, for gnuplot and for CSV: its title, axes, legend and caption, and the
  * numbers and blocks of rows that its script draws. A chart has no size; frame.h lays it out.
  *
  * A name or title from the user cannot run a gnuplot command. It is written as a double-quoted
@@ -20,11 +20,12 @@
 #define CHART_COLOURS 8u /* of style.gp */
 #define CHART_LOOKS 24u  /* beyond its colours, style.gp combines them with other shapes */
 #define CHART_PANELS_MAX 6u
+#define CHART_SETUPS 5u
 
 struct chart_mark {
     double at;
     const char *text;
-    const char *remark; /* a warning below the name of a row; or NULL */
+    const char *remark; /* what is unsafe, below the name of a row; or NULL */
     const char *colour; /* of that name, "#RRGGBB"; NULL: COLOUR_INK */
 };
 
@@ -98,7 +99,6 @@ struct chart_entry { /* of the legend */
     /* Its sample: gnuplot's words for the style of a line, a point or a box. Each can be NULL. */
     const char *line, *point, *box;
     const char *letter; /* its sample for strips_print(); or NULL */
-    const char *brief;  /* replaces a `text` that needs several lines; or NULL */
 };
 
 struct chart_label {
@@ -120,19 +120,21 @@ struct chart {
     unsigned column;            /* of the open row */
     const char *empty;          /* the reason why there is nothing to draw, or NULL */
     const char *warning;        /* how the plot differs from the request, or NULL */
-    const char *unfair;         /* see handicaps_sentence(); it is not drawn */
     const char *missing;        /* see missing_runs_read() */
     const char *title;          /* or NULL */
-    const char *faults, *setup; /* sentences below the title, from setup.h; or NULL */
-    const char *subtitle;       /* what the picture leaves out; or NULL */
+    const char *subject;        /* the title if the scenario has none; or NULL */
+    /* The line below the title is the first of these that fits; each can be NULL. */
+    const char *reason, *setups[CHART_SETUPS];
+    const char *omission; /* which variants the picture leaves out; or NULL */
     enum interval_kind interval;
-    const char *notes;     /* sentences, of which the first are drawn; or NULL */
-    const char **cautions; /* see chart_caution() */
+    const char *experiment, *notes; /* the sentences of the caption; each can be NULL */
+    const char **cautions;          /* see chart_caution() */
     unsigned caution_count;
     const char *legend_heading; /* what the names of the variants leave out; or NULL */
     struct chart_entry *legend;
     unsigned legend_count;
     const char *shades[CHART_LOOKS]; /* "#RRGGBB" replaces the colour of a look; or NULL */
+    bool is_dotted[CHART_LOOKS];     /* its series is unsafe */
     struct chart_panel panels[CHART_PANELS_MAX];
     unsigned panel_count;
     /* If each panel shows another metric: that of the open panel. The CSV then has a column
@@ -163,14 +165,19 @@ bool chart_empty(struct chart *chart, const char *format, ...)
 /* Returns a text in the system's words, which lives in the chart. */
 const char *chart_words(struct chart *chart, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* Adds a sentence to the notes, unless they have it. */
+/* Adds a sentence to the caption, unless that has it. */
 void chart_note(struct chart *chart, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* Adds an entry to the legend, unless it has an equal one. The texts must live as long as the
  * chart. */
 void chart_entry(struct chart *chart, struct chart_entry entry);
 void chart_remark(struct chart *chart, const char *text); /* an entry without a sample */
-/* A note, without its full stop, that the footer has even if it lacks room for the others. */
+/* A warning, without its full stop, that the comparison is unfair or untested. Only these stand
+ * below the plot. */
 void chart_caution(struct chart *chart, const char *text);
+/* What was simulated, and all notes; "" if there is nothing to say. It lives in the chart. */
+const char *chart_caption(struct chart *chart);
+/* Removes the line below the title. */
+void chart_omit_setup(struct chart *chart);
 
 /* Begins a panel of the usual height, before its numbers and blocks are written. */
 struct chart_panel *chart_panel(struct chart *chart);

@@ -6,30 +6,30 @@
 
 #include "sim/algorithm.h"
 
-/* analysis/playground/build.mjs reads these rows, too. */
+/* analysis/playground/build.mjs reads these rows, too. Red is unsafe, and grey has no leader. */
 const struct colour colours[COLOUR_COUNT] = {
     [COLOUR_AVAILABLE] = {"available", "#BBDCF0", "#000000", "#27485E", "#FFFFFF"},
-    [COLOUR_OUTAGE] = {"outage", "#8F2400", "#FFFFFF", "#F0785A", "#000000"},
-    [COLOUR_SPLIT_BRAIN] = {"split", "#E69F00", "#000000", "#F5BE3C", "#000000"},
-    [COLOUR_STALE_LEADER] = {"stale", "#A39470", "#000000", "#6E6243", "#FFFFFF"},
+    [COLOUR_OUTAGE] = {"outage", "#7D8791", "#000000", "#8B949E", "#000000"},
+    [COLOUR_SPLIT_BRAIN] = {"split", "#A81C0C", "#FFFFFF", "#FF8A7A", "#000000"},
+    [COLOUR_STALE_LEADER] = {"stale", "#F0B5A8", "#000000", "#7A4F48", "#FFFFFF"},
     [COLOUR_STORM] = {"storm", "#964B96", "#FFFFFF", "#B064B0", "#000000"},
-    [COLOUR_FAULT] = {"fault", "#EDEDED", "#000000", "#2B3036", "#FFFFFF"},
+    [COLOUR_FAULT] = {"fault", "#F7F2E6", "#000000", "#2B3036", "#FFFFFF"},
     [COLOUR_WON] = {"election", "#003655", "#FFFFFF", "#6FC3F2", "#000000"},
-    [COLOUR_FAILED] = {"failed", "#D55E00", "#000000", "#D55E00", "#000000"},
-    [COLOUR_SPURIOUS] = {"needless", "#D98CB8", "#000000", "#D281AE", "#000000"},
+    [COLOUR_FAILED] = {"failed", "#E69F00", "#000000", "#FFD166", "#000000"},
+    [COLOUR_SPURIOUS] = {"needless", "#C267A0", "#000000", "#D281AE", "#000000"},
     [COLOUR_LEADER] = {"leader", "#0067A3", "#FFFFFF", "#3F9FD8", "#000000"},
     [COLOUR_CANDIDATE] = {"candidate", "#EDE03C", "#000000", "#EDE03C", "#000000"},
     [COLOUR_PRE_CANDIDATE] = {"precandidate", "#FBF5B9", "#000000", "#7D7730", "#FFFFFF"},
     [COLOUR_FOLLOWER] = {"follower", "#BEC8CF", "#000000", "#44525C", "#FFFFFF"},
     [COLOUR_MANY_STATES] = {"many", "#8F8A3D", "#000000", "#8F8A3D", "#000000"},
-    [COLOUR_TARGET] = {"target", "#808080", "#000000", "#999999", "#000000"},
+    [COLOUR_TARGET] = {"target", "#B8A274", "#000000", "#A39470", "#000000"},
     [COLOUR_EXPIRED] = {"expired", "#333333", "#FFFFFF", "#D0D0D0", "#000000"},
     [COLOUR_OBJECTIVE] = {"objective", "#222222", "#FFFFFF", "#E6E9EC", "#000000"},
     [COLOUR_VIOLATION] = {"violation", "#C00000", "#FFFFFF", "#FF6B6B", "#000000"},
 };
 
 /* The first three are Okabe and Ito's, which colour-blind people tell apart. All are dark enough
- * for a name on white paper. Orange is left to split brain, and black to means and limits. */
+ * for a name on white paper. Red is left to split brain, and black to intervals and limits. */
 const char *colour_of_look(unsigned look)
 {
     static const char *const series[COLOUR_SERIES]
@@ -49,16 +49,6 @@ struct shade colour_mix(const char *colour, double share)
     struct shade shade;
     (void) snprintf(shade.text, sizeof shade.text, "#%06X", mixed & 0xffffff);
     return shade;
-}
-
-const char *colour_of_text_on(const char *colour)
-{
-    static const double weights[] = {0.0722, 0.7152, 0.2126}; /* WCAG's, from blue to red */
-    const unsigned long rgb = strtoul(colour + 1, NULL, 16);
-    double luminance = 0;
-    for (unsigned i = 0; i < 3; i++)
-        luminance += weights[i] * pow((double) (rgb >> 8 * i & 0xff) / 255, 2.2);
-    return luminance > 0.18 ? "#000000" : "#FFFFFF";
 }
 
 struct shade colour_shade(unsigned look, unsigned index, unsigned count)

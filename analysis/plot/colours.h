@@ -10,8 +10,8 @@
 #define COLOUR_QUIET "#59636E" /* subtitles, footers and the numbers of axes */
 #define COLOUR_FAINT "#8B949E"
 #define COLOUR_GRID "#E3E6EA"
-#define COLOUR_ALARM "#A3341B"      /* words about a failure */
-#define COLOUR_NO_PROBLEM "#F1F3F5" /* a count of 0 runs on a board */
+
+#define DASHES_UNSAFE "(1.5,3.5)" /* only the curve of an unsafe variant is dotted */
 
 enum colour_meaning {
     /* the cluster */
@@ -47,7 +47,7 @@ struct colour {
 extern const struct colour colours[COLOUR_COUNT];
 
 /* Series have looks, counted from 0. Look k is gnuplot's `linetype k + 1`: its colour repeats after
- * COLOUR_SERIES looks, and its dashes and points tell it from the others in grey. */
+ * COLOUR_SERIES looks, and its points tell it from the others in grey. */
 #define COLOUR_SERIES 8u
 const char *colour_of_look(unsigned look);
 struct shade {
@@ -57,8 +57,6 @@ struct shade {
 struct shade colour_shade(unsigned look, unsigned index, unsigned count);
 /* A colour "#RRGGBB" with a share of white (up to 1), or of black (down to -1). */
 struct shade colour_mix(const char *colour, double share);
-/* Black or white, whichever has more contrast to that colour. */
-const char *colour_of_text_on(const char *colour);
 /* Of a kind of message, in a timeline. */
 const char *colour_of_message(unsigned kind);
 /* The look that a built-in algorithm has in every plot. -1: it is not built in. */

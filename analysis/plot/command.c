@@ -134,15 +134,10 @@ static bool write_all(const struct plot_kind *kind, const struct chart *chart,
     return output_close(&data, good, failure) && good;
 }
 
-/* A picture of a given size shrinks its letters until all texts have room. It has one line for
- * notes. */
+/* A picture of a given size shrinks its letters until all texts have room. */
 static void say_what_lacks_room(const struct chart *chart, const struct plot_format *format)
 {
     const struct canvas canvas = canvas_make(chart, format->medium, format->size);
-    const char *rest
-        = chart->notes == NULL ? "" : chart->notes + frame_notes(&canvas.frame.sheet, chart).length;
-    if (*rest != '\0')
-        (void) cli_say("note: %s", rest + (*rest == ' '));
     if (canvas.shrunk < 0.85)
         (void) cli_say("warning: the font is reduced to %.0f %% of its size to fit the plot; "
                        "give a larger --size or only a width, or choose fewer variants",
@@ -159,20 +154,15 @@ static enum exit_status show(const struct plot_kind *kind, struct chart *chart,
         return cli_fail(EXIT_FAILED, "nothing to draw: %s", chart->empty);
     if (chart->warning != NULL)
         (void) cli_say("warning: %s", chart->warning);
-    if (chart->unfair != NULL)
-        (void) cli_say("note: %s", chart->unfair);
-    for (unsigned i = 0; to->notes_apart && i < chart->caution_count; i++)
-        chart_note(chart, "%s.", chart->cautions[i]);
-    if (to->notes_apart && chart->notes != NULL) {
-        (void) cli_say("for your caption: %s", chart->notes);
-        chart->notes = NULL;
-        chart->caution_count = 0;
-    }
+    if (to->omits_setup)
+        chart_omit_setup(chart);
     if (!write_all(kind, chart, to, &failure))
         return cli_fail_with(&failure);
-    if (to->picture != NULL || (to->terminal && !kind->over_time))
-        say_what_lacks_room(chart,
-                            to->picture != NULL ? &to->format : plot_format_find("terminal"));
+    const char *caption = chart_caption(chart);
+    if (*caption != '\0' && (to->picture != NULL || to->terminal))
+        (void) cli_say("caption: %s", caption);
+    if (to->picture != NULL)
+        say_what_lacks_room(chart, &to->format);
     return EXIT_WELL;
 }
 

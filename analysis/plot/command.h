@@ -9,7 +9,7 @@ struct plot_outputs {
     const char *picture, *csv; /* files, or NULL */
     struct plot_format format; /* of `picture` */
     bool terminal;
-    bool notes_apart; /* print the notes on standard error, and not into the picture */
+    bool omits_setup; /* the line below the title */
 };
 
 /* EXIT_FAILED: there is nothing to draw. */

@@ -197,7 +197,7 @@ static bool write_name(const struct sample_plot *d, struct chart_panel *panel, u
 {
     const struct lengths *s = &d->samples[series];
     if (s->open == s->count)
-        return true;
+        return s->count == 0;
     const double ended = (double) (s->count - s->open) / (double) s->count;
     const double y = ticks_value(&panel->y, 0.2 + 0.6 * (series + 0.5) / d->runs->series_count);
     const double share = ended * height_of(d, y) / 100;
@@ -211,7 +211,7 @@ static bool write_name(const struct sample_plot *d, struct chart_panel *panel, u
         left = gap < 0 ? fmin(left, -gap) : left;
         right = gap > 0 ? fmin(right, gap) : right;
     }
-    const char *name = names_of_series(d->chart, d->runs, series);
+    const char *name = legend_text(d->chart, d->runs, series, NULL);
     const char *style = legend_style(d->chart, legend_look(d->runs, series));
     chart_add_tag(d->chart, panel,
                   (struct chart_tag){x, height_of(d, 100 * share), name,
@@ -250,7 +250,7 @@ static void write_steps(const struct sample_plot *d, struct walk *w)
 }
 
 /* Also writes `series` and look[1…series] for the script. Series without a curve come last. */
-static void write_legend(const struct sample_plot *d)
+static void write_legend(const struct sample_plot *d, bool are_named)
 {
     struct chart *chart = d->chart;
     const struct plot_runs *runs = d->runs;
@@ -260,11 +260,12 @@ static void write_legend(const struct sample_plot *d)
     for (unsigned i = 0; i < runs->series_count; i++) {
         const char *style = legend_style(chart, legend_look(runs, i));
         fprintf(chart->program, "look[%u] = %u\n", i + 1, legend_look(runs, i) + 1);
-        if (d->samples[i].count > 0)
-            chart_entry(chart, (struct chart_entry){
-                                   legend_text(chart, runs, i, summary(d, i, false)), .line = style,
-                                   .point = style,
-                                   .brief = legend_text(chart, runs, i, summary(d, i, true))});
+        if (d->samples[i].count == 0)
+            continue;
+        chart_note(chart, "%s.", legend_text(chart, runs, i, summary(d, i, false)));
+        if (!are_named)
+            chart_entry(chart, (struct chart_entry){legend_text(chart, runs, i, summary(d, i, true)),
+                                                    .line = style, .point = style});
     }
     for (unsigned i = 0; i < runs->series_count; i++)
         if (d->samples[i].count == 0)
@@ -277,6 +278,7 @@ static void write_curves(const struct sample_plot *d)
     struct chart_panel *panel = chart_panel(chart);
     const bool is_tail = d->subject->style == STYLE_TAIL;
     chart->script = distribution_gp;
+    panel->height = 19;
     panel->x = d->x.axis;
     panel->y = (struct chart_axis){d->subject->share, is_tail ? d->least_share : 0, 100,
                                    is_tail,           .unit = UNIT_RATIO,           .factor = 100};
@@ -291,19 +293,19 @@ static void write_curves(const struct sample_plot *d)
         chart_series_end(chart);
     }
     chart_block_end(chart);
-    write_legend(d);
     chart_block(chart, "marks");
     for (unsigned i = 0; i < d->runs->series_count; i++)
         if (d->samples[i].count > 0)
             write_marks(d, panel, i);
     chart_block_end(chart);
-    chart_note(chart, "Marks: percentiles.");
+    chart_note(chart, "Marks: p50, p90 and p99.");
     const unsigned tags = panel->tag_count;
     bool have_room = true;
     for (unsigned i = 0; i < d->runs->series_count; i++)
         have_room &= write_name(d, panel, i);
     if (!have_room) /* a single name would seem to be that of all curves near it */
         panel->tag_count = tags;
+    write_legend(d, have_room);
 }
 
 static bool write_chart(struct sample_plot *d, const struct plot_request *request,
@@ -327,10 +329,12 @@ static bool write_chart(struct sample_plot *d, const struct plot_request *reques
     if (request->x_range != NULL
         && !wishes_set_range(d->chart, &d->x.axis, 'x', request->x_range, failure))
         return false;
-    if (request->style >= STYLE_CDF && d->runs->series_count > CHART_COLOURS)
+    if (request->has_style && request->style >= STYLE_CDF && d->runs->series_count > CHART_COLOURS)
         d->chart->warning
             = chart_words(d->chart, "more than %u curves become boxes; choose fewer with --variant",
                           CHART_COLOURS);
+    d->chart->subject = chart_words(d->chart, "%s: distribution%s", subject->words,
+                                    d->runs->several_algorithms ? " by algorithm" : "");
     d->x.axis.label = subject->words;
     d->x.axis.has_units = true;
     d->least_share = fmin(pow(10, floor(log10(50 / (double) most))), 1);

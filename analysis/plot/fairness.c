@@ -5,7 +5,6 @@
 
 #include "analysis/base/array.h"
 #include "analysis/compare/answer/verdict.h"
-#include "analysis/plot/board/board.h"
 #include "analysis/store/stored_scenario.h"
 #include "analysis/variants/captions.h"
 #include "analysis/variants/guards.h"
@@ -66,11 +65,8 @@ static bool read_verdict(struct database *database, struct plot_runs *runs, stru
         const struct traits *traits = &runs->contenders->all[run->group].traits;
         run->timeout = v->hides_timeouts ? traits->election_timeout : 0;
         run->least_timeout = setting_of(traits);
-        if (!v->measures_losses_unequally)
-            continue;
-        run->unmarked_losses = run->lost_writes;
-        run->unmeasured_losses = !run->lost_writes && !facts->counts_lost_writes;
-        run->lost_writes = false;
+        run->unmeasured_losses
+            = v->measures_losses_unequally && !run->lost_writes && !facts->counts_lost_writes;
     }
     return true;
 }
@@ -158,44 +154,29 @@ static bool is_of_election(const struct plot_runs *runs)
     return runs->contenders->study.kind == STUDY_OF_ELECTION;
 }
 
-const char *const *fairness_timeouts(struct chart *chart, const struct plot_runs *runs)
-{
-    struct design *all = arena_array(&chart->arena, runs->series_count, sizeof *all);
-    const char **texts
-        = (const char **) arena_array(&chart->arena, runs->series_count, sizeof *texts);
-    for (const struct plot_run *run = runs->runs; run < runs->runs + runs->count; run++) {
-        const struct plot_run *first = runs->firsts[run->series];
-        const bool is_alike
-            = run->timeout == first->timeout && run->least_timeout == first->least_timeout;
-        if (run->timeout == 0 || (run->group != first->group && !is_alike))
-            return NULL;
-        add_timeout(&all[run->series], run);
-    }
-    bool differ = false;
-    for (unsigned i = 0; i < runs->series_count; i++) {
-        texts[i] = chart_words(chart, "timeout %s", range_words(all[i]).text);
-        differ |= strcmp(texts[i], texts[0]) != 0;
-    }
-    return differ && !is_of_election(runs) ? texts : NULL;
-}
-
 void fairness_note_guards(struct chart *chart, const struct plot_runs *runs)
 {
     if (is_of_election(runs))
         return;
     const char *guards = guards_words(runs->contenders, runs->groups, &chart->arena);
     if (guards != NULL)
-        chart_caution(chart, chart_words(chart, "Guard against stale leaders: %s", guards));
+        chart_note(chart, "Guard against stale leaders: %s.", guards);
     if (guards_hide_late_writes(runs->contenders, runs->groups))
-        chart_caution(chart, LATE_WRITES_NOTE);
+        chart_note(chart, LATE_WRITES_NOTE ".");
 }
 
 void fairness_note(struct chart *chart, const struct plot_runs *runs)
 {
     if (is_of_election(runs))
         return;
-    chart->unfair = handicaps_sentence(&runs->contenders->handicaps, runs->groups, &chart->arena);
-    const struct board *board = chart->panels->board;
-    if (board == NULL || board->series->timeout == NULL)
-        fairness_note_timeouts(chart, runs);
+    const struct handicaps *handicaps = &runs->contenders->handicaps;
+    const char *why = handicaps_sentence(handicaps, runs->groups, &chart->arena);
+    if (why != NULL) {
+        chart_caution(chart, handicaps_opening(handicaps, runs->groups, &chart->arena));
+        chart_note(chart, "%s", why);
+    }
+    fairness_note_timeouts(chart, runs);
+    for (const struct plot_run *run = runs->runs; run < runs->runs + runs->count; run++)
+        if (run->unmeasured_losses)
+            chart_caution(chart, "Lost writes were not measured in all variants");
 }

@@ -11,14 +11,10 @@
  * *failure says why. */
 bool fairness_read(struct database *database, struct plot_runs *runs, struct failure *failure);
 
-/* For a finished chart of all runs: sets `unfair`, and notes unequal timeouts unless
- * its rows have them. */
+/* For a finished chart of all runs: warns of what makes the comparison unfair. */
 void fairness_note(struct chart *chart, const struct plot_runs *runs);
 /* Names the timeouts of the algorithms or systems, unless they are equal. */
 void fairness_note_timeouts(struct chart *chart, const struct plot_runs *runs);
-/* For each series, "timeout 1 s to 2 s". NULL if they are equal, one is unknown, or the variants of
- * a series differ in theirs. */
-const char *const *fairness_timeouts(struct chart *chart, const struct plot_runs *runs);
 /* Names the guards if they can explain a difference in safety. */
 void fairness_note_guards(struct chart *chart, const struct plot_runs *runs);
 

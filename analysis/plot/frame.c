@@ -8,9 +8,8 @@
 
 #define PANEL_WIDTH 22.0 /* panels stand side by side if each gets so much */
 #define COLUMNS_MAX 8u   /* of the legend */
-#define NOTE_LINES 10u
-#define TITLE_SIZE 1.2
-#define NARROW_TITLE_SIZE 1.08
+#define TITLE_SIZE 1.15
+#define NARROW_TITLE_SIZE 1.05
 #define LEGEND_SHARE 0.2 /* of the height, if the chart limits it */
 #define COLUMN_GAP 1.2
 #define EVEN_SHARE 0.8
@@ -27,11 +26,8 @@ static double sample_width(const struct chart *chart)
 
 static struct lines entry_text(const struct sheet *s, const struct chart *chart, unsigned i)
 {
-    const struct chart_entry *entry = &chart->legend[i];
     const double room = s->width - 2 * SHEET_EDGE - sample_width(chart);
-    const struct lines whole = letters_wrap(entry->text, room, 6, s->cells);
-    return whole.count > 1 && entry->brief != NULL ? letters_wrap(entry->brief, room, 6, s->cells)
-                                                   : whole;
+    return letters_wrap(chart->legend[i].text, room, 6, s->cells);
 }
 
 /* `y` is the middle of the entry's first line. */
@@ -125,57 +121,41 @@ static double write_evenly(const struct sheet *s, const char *text, struct type 
     return sheet_put_paragraph(s, text, type, SHEET_EDGE, top, fits && !s->cells ? less : room);
 }
 
+/* NULL: the chart has none. */
+static const char *choose_setup(const struct sheet *s, const struct chart *chart)
+{
+    const char *setup = chart->reason;
+    for (unsigned i = 0; i < CHART_SETUPS; i++) {
+        if (setup != NULL && sheet_text_width(s, setup, (struct type){0}) <= s->width - 2 * SHEET_EDGE)
+            break;
+        setup = chart->setups[i] != NULL ? chart->setups[i] : setup;
+    }
+    return setup;
+}
+
 /* Returns the place at which the data can begin. */
 static double write_heading(const struct sheet *s, const struct chart *chart)
 {
     const struct type title = {s->is_narrow ? NARROW_TITLE_SIZE : TITLE_SIZE, .is_bold = true};
-    const struct type quiet = {.colour = COLOUR_QUIET};
     const bool has_title = chart->title != NULL && *chart->title != '\0';
-    const char *const below[]
-        = {chart->subtitle, s->is_short ? NULL : chart->faults, s->is_short ? NULL : chart->setup};
     const double top = 1.5 * sheet_gap(s);
     double y = top + write_evenly(s, chart->title, title, top);
     y += has_title ? sheet_gap(s) / 2 : 0;
-    for (size_t i = 0; i < sizeof below / sizeof *below; i++)
-        y += write_evenly(s, below[i], quiet, y);
-    return y > top ? y + 2 * sheet_gap(s) : sheet_gap(s) / 2;
+    y += write_evenly(s, choose_setup(s, chart), (struct type){.colour = COLOUR_QUIET}, y);
+    return y > top ? y + 2.5 * sheet_gap(s) : sheet_gap(s) / 2;
 }
 
-struct line frame_notes(const struct sheet *s, const struct chart *chart)
-{
-    const unsigned most = s->is_short ? 1 : NOTE_LINES;
-    const double room = (s->width - 2 * SHEET_EDGE) / sheet_small(s);
-    const struct lines lines = letters_wrap(chart->notes, room, most + 1, s->cells);
-    if (lines.count == 0)
-        return (struct line){"", 0};
-    const struct line *last = &lines.all[(lines.count < most ? lines.count : most) - 1];
-    struct line line = {chart->notes, (size_t) (last->text - chart->notes) + last->length};
-    while (line.length > 0
-           && !(line.text[line.length - 1] == '.' && strchr(" ", line.text[line.length]) != NULL))
-        line.length--;
-    return line;
-}
-
-/* The notes, and then the cautions. Returns their height, with the picture's lower margin. */
+/* Returns the height of the cautions, with the picture's lower margin. */
 static double write_footer(const struct sheet *s, const struct chart *chart, double top)
 {
-    const struct type type = {sheet_small(s), .colour = COLOUR_QUIET};
-    const double room = s->width - 2 * SHEET_EDGE;
     struct arena arena = {0};
-    const struct line notes = frame_notes(s, chart);
-    const char *text = arena_format(&arena, "%.*s", (int) notes.length, notes.text);
-    double y = top;
-    for (unsigned i = 0; i < chart->caution_count; i++) {
-        const char *caution = arena_format(&arena, "%s.", chart->cautions[i]);
-        const char *both = arena_format(&arena, "%s %s", text, caution);
-        const bool joins_line = *text != '\0' && sheet_text_width(s, both, type) <= room;
-        if (!joins_line)
-            y += sheet_put_paragraph(s, text, type, SHEET_EDGE, y, room);
-        text = joins_line ? both : caution;
-    }
-    y += sheet_put_paragraph(s, text, type, SHEET_EDGE, y, room);
+    const char *text = "";
+    for (unsigned i = 0; i < chart->caution_count; i++)
+        text = arena_format(&arena, "%s%s%s.", text, i > 0 ? " " : "", chart->cautions[i]);
+    const double height = sheet_put_paragraph(s, text, (struct type){.colour = COLOUR_QUIET},
+                                              SHEET_EDGE, top, s->width - 2 * SHEET_EDGE);
     arena_free(&arena);
-    return y - top + sheet_gap(s);
+    return height + sheet_gap(s);
 }
 
 /* ---- The whole ------------------------------------------------------------------------------- */
@@ -280,6 +260,9 @@ void frame_write(const struct frame *frame)
         if (frame->chart->shades[look] != NULL)
             fprintf(frame->sheet.out, "set linetype %u linecolor rgb '%s'\n", look + 1,
                     frame->chart->shades[look]);
+    for (unsigned look = 0; look < CHART_LOOKS; look++)
+        if (frame->chart->is_dotted[look])
+            fprintf(frame->sheet.out, "set linetype %u dashtype " DASHES_UNSAFE "\n", look + 1);
     (void) write_heading(&frame->sheet, frame->chart);
     (void) write_below(&frame->sheet, frame->chart, frame->legend_top);
 }

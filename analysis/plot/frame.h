@@ -1,14 +1,11 @@
-/* Lays a chart out on a sheet: the title, the panels, the legend and the notes, from the top down.
- * gnuplot would guess the widths of the texts, and let them collide in a small picture. Lengths are
- * those of sheet.h. */
+/* Lays a chart out on a sheet: the title, the panels, the legend and the cautions, from the top
+ * down. gnuplot would guess the widths of the texts, and let them collide in a small picture.
+ * Lengths are those of sheet.h. */
 #ifndef CONCLAVE_PLOT_FRAME_H
 #define CONCLAVE_PLOT_FRAME_H
 
 #include "analysis/plot/chart.h"
 #include "analysis/plot/sheet.h"
-
-/* The first sentences of the notes, which fit into the footer. Only these are drawn. */
-struct line frame_notes(const struct sheet *sheet, const struct chart *chart);
 
 /* ---- One panel: panel.c ---------------------------------------------------------------------- */
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/plot/caveats.h"
+#include "analysis/plot/legend.h"
 #include "analysis/plot/plot.h"
 #include "analysis/plot/points.h"
 #include "analysis/plot/scale.h"
@@ -27,7 +28,7 @@ static void write_csv(struct chart *chart, const struct points *p)
 }
 
 /* Writes the colour and the text of each cell. Returns the width of the widest text. */
-static double write_values(struct chart *chart, const struct points *p, const struct scale *colours,
+static double write_values(struct chart *chart, const struct points *p, const struct scale *shades,
                            bool turned)
 {
     double widest = 0;
@@ -37,8 +38,8 @@ static double write_values(struct chart *chart, const struct points *p, const st
         const struct caveats c = p->caveats[i];
         const bool led = !caveats_never_led(c), has_colour = cell->count > 0 && led;
         const char *bound = caveats_bound(chart, cell->at_least && led);
-        const char *signs = caveats_signs(chart, c, false);
-        const struct phrase number = caption_number(cell->estimate, colours->unit);
+        const char *signs = caveats_doubt(chart, c), *hazard = caveats_hazard(chart, c);
+        const struct phrase number = caption_number(cell->estimate, shades->unit);
         const char *missing = caveats_rule_out(c, p->table.metric) ? "none" : "no value";
         const char *text = chart_words(
             chart, "%s%s%s", bound,
@@ -49,27 +50,28 @@ static double write_values(struct chart *chart, const struct points *p, const st
         widest = fmax(widest, letters_width(text, strlen(text), false));
         chart_cell(chart, turned ? row : column);
         chart_cell(chart, turned ? column : row);
-        chart_cell(chart, has_colour ? scale_value(colours, cell->estimate) : NAN);
+        chart_cell(chart, has_colour ? scale_value(shades, cell->estimate) : NAN);
         chart_cell_text(chart, text);
         chart_cell_text(chart, chart_words(chart, "%s%s", bound, signs));
+        chart_cell_text(chart, hazard != NULL ? hazard : "");
         CHART_ROW(chart, !led);
-        if (!led)
-            chart_entry(chart,
-                        (struct chart_entry){
-                            chart_words(chart, "no leader in any run"),
-                            .box = "fillcolor rgb outage_colour fillstyle solid 1 noborder"});
+        if (!led || hazard != NULL)
+            chart_entry(chart, (struct chart_entry){
+                                   led ? hazard : chart_words(chart, "no leader in any run"),
+                                   .box = chart_words(chart, "fillcolor rgb %s fillstyle solid 1 noborder",
+                                                      led ? "split_colour" : "outage_colour")});
     }
     chart_block_end(chart);
     return widest;
 }
 
 /* Differences of a few percent must not take the whole range of shades. */
-static void write_colours(struct chart *chart, const struct extent *e, const struct scale *colours,
+static void write_colours(struct chart *chart, const struct extent *e, const struct scale *shades,
                           const struct metric_info *metric)
 {
-    const bool logarithmic = colours->axis.logarithmic;
-    double least = (logarithmic ? e->least_positive : e->least) * colours->unit.factor;
-    double most = e->most * colours->unit.factor;
+    const bool logarithmic = shades->axis.logarithmic;
+    double least = (logarithmic ? e->least_positive : e->least) * shades->unit.factor;
+    double most = e->most * shades->unit.factor;
     if (metric->less_is_better)
         most = fmax(most, 1.5 * least);
     else if (!logarithmic)
@@ -112,12 +114,16 @@ static bool write_chart(const struct points *p, const struct plot_request *reque
     chart_note(chart, "Darker is worse.");
     points_note_runs(chart, table, "cell", false);
     struct chart_panel *panel = chart_panel(chart);
-    const struct scale colours = scale_of_metric(chart, &extent, table->metric, request->y_log);
+    const struct scale shades = scale_of_metric(chart, &extent, table->metric, request->y_log);
     write_csv(chart, p);
-    const double widest = write_values(chart, p, &colours, turned);
-    write_colours(chart, &extent, &colours, table->metric);
+    const double widest = write_values(chart, p, &shades, turned);
+    write_colours(chart, &extent, &shades, table->metric);
     chart_number(chart, "written", written);
-    panel->heading = colours.axis.label;
+    panel->heading = shades.axis.label;
+    if (chart->panel_count == 1)
+        chart->subject = chart_words(chart, "%s by %s and %s", caption_metric(table->metric).text,
+                                     names_of_factor(chart, p->runs, across->key),
+                                     names_of_factor(chart, p->runs, upright->key));
     panel->x = axis_evenly(across, chart, false);
     panel->y = axis_evenly(upright, chart, upright->kind == VALUES_NAMES);
     if (strcmp(upright->key, "algorithm") == 0)

@@ -1,5 +1,5 @@
 # heatmap: a metric over two varied parameters. The shades darken evenly, also in grey.
-#   $figures column, row, value (NaN: none), its text, its marks, 1: no leader ever
+#   $figures column, row, value (NaN: none), its text, its marks, what is unsafe, 1: no leader ever
 #   written: the texts have room
 #   least and most of the values; logarithmic; less_is_better
 set palette defined (0 '#eef4fa', 0.5 '#6aa5d2', 1 '#08306b')
@@ -18,9 +18,12 @@ cell(x) = has_letters ? NaN : x
 if (has_letters) { unset xtics; unset ytics }
 place(v) = logarithmic ? log(1.0 * v / least) / log(1.0 * most / least) : (v - least) / (1.0 * most - least)
 ink(v) = (less_is_better ? place(v) : 1 - place(v)) > 0.62 ? 0xffffff : 0x000000
+unsafe(row) = strcol(6) ne ""
+led(row) = $7 == 0
+text(row) = strcol(written || has_letters ? 4 : 5) . (has_letters && unsafe(row) ? " unsafe" : "")
 plot $figures using (cell($1)):2:($1 - 0.485):($1 + 0.485):($2 - 0.475):($2 + 0.475):3 \
          with boxxyerror fillcolor palette, \
-     $figures using ($6 > 0 ? cell($1) : NaN):2:($1 - 0.485):($1 + 0.485):($2 - 0.475):($2 + 0.475) \
-         with boxxyerror fillcolor rgb outage_colour, \
-     $figures using 1:2:(strcol(written || has_letters ? 4 : 5)):(valid(3) ? ink($3) : $6 > 0 ? 0xffffff : 0x555555) \
+     $figures using (led(0) && !unsafe(0) ? NaN : cell($1)):2:($1 - 0.485):($1 + 0.485):($2 - 0.475):($2 + 0.475): \
+         (led(0) ? split_rgb : outage_rgb) with boxxyerror fillcolor rgb variable, \
+     $figures using 1:2:(text(0)):(unsafe(0) ? 0xffffff : valid(3) ? ink($3) : 0x000000) \
          with labels textcolor rgb variable

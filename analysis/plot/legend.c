@@ -10,6 +10,7 @@
 #include "analysis/variants/captions.h"
 #include "analysis/variants/short_names.h"
 #include "scenarios/language/diagnostic.h"
+#include "scenarios/language/text/ascii.h"
 
 #define SUGGESTIONS_MAX 64u
 #define SHORT_MAX 26u /* bytes; a name such as raft.pre_vote=true is clearer with its key */
@@ -106,9 +107,22 @@ static const char *with_captions(struct arena *arena, const struct plot_runs *ru
     return name;
 }
 
-const char *names_of_key(struct arena *arena, const struct plot_runs *runs, const char *key)
+static const char *names_of_key(struct arena *arena, const struct plot_runs *runs, const char *key)
 {
     return with_captions(arena, runs, caption_key(arena, key));
+}
+
+const char *names_of_factor(struct chart *chart, const struct plot_runs *runs, const char *key)
+{
+    struct arena *arena = &chart->arena;
+    const char *words = names_of_key(arena, runs, key);
+    const char *design = arena_format(arena, "%s ", caption_algorithm(arena, runs->runs->algorithm));
+    if (!runs->several_algorithms && starts_with(words, design)) /* the setup names it */
+        words += strlen(design);
+    const size_t rest = strspn(words + 1, "abcdefghijklmnopqrstuvwxyz-");
+    const bool is_plain = strchr(" ", words[1 + rest]) != NULL && !starts_with(words, "Raft");
+    return arena_format(arena, "%c%s", is_plain ? tolower((unsigned char) *words) : *words,
+                        words + 1);
 }
 
 /* "partition [[n1, n2], [n3]]" becomes "partition n1, n2 | n3". */
@@ -353,8 +367,11 @@ struct shade legend_colour(const struct plot_runs *runs, unsigned series)
 
 void legend_use_shades(struct chart *chart, const struct plot_runs *runs)
 {
-    for (unsigned i = 0; i < runs->series_count && runs->series_count <= CHART_LOOKS; i++)
-        chart->shades[legend_look(runs, i)] = chart_words(chart, "%s", legend_colour(runs, i).text);
+    for (unsigned i = 0; i < runs->series_count && runs->series_count <= CHART_LOOKS; i++) {
+        const unsigned look = legend_look(runs, i);
+        chart->shades[look] = chart_words(chart, "%s", legend_colour(runs, i).text);
+        chart->is_dotted[look] = caveats_hazard(chart, caveats_of_series(runs, i)) != NULL;
+    }
 }
 
 const char *legend_style(struct chart *chart, unsigned look)
@@ -364,7 +381,7 @@ const char *legend_style(struct chart *chart, unsigned look)
 
 const char *legend_objective(struct chart *chart, const char *text)
 {
-    static const char line[] = "linecolor rgb objective_colour linewidth 1.2 dashtype (4,3)";
+    static const char line[] = "linecolor rgb objective_colour linewidth 1.2 dashtype (8,5)";
     chart_entry(chart, (struct chart_entry){chart_words(chart, "objective: %s",
                                                         caption_objective(&chart->arena, text)),
                                             .line = line});

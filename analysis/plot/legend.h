@@ -21,8 +21,8 @@ const char *names_own_or_given(struct chart *chart, const struct plot_runs *runs
 /* Whether --label replaces this whole name. */
 bool names_has_label(struct chart *chart, const char *name);
 
-/* "Packet loss" or "Pause length", for the key of a setting. */
-const char *names_of_key(struct arena *arena, const struct plot_runs *runs, const char *key);
+/* "packet loss" or "PreVote": the key of a setting within a sentence. */
+const char *names_of_factor(struct chart *chart, const struct plot_runs *runs, const char *key);
 
 /* Call this when the chart is complete. False: a label has named nothing, and *failure says so. */
 bool names_check_labels(struct chart *chart, const struct plot_runs *runs, struct failure *failure);
@@ -38,7 +38,7 @@ unsigned legend_look_of_run(const struct plot_runs *runs, const struct plot_run 
 unsigned legend_look(const struct plot_runs *runs, unsigned series);
 /* The colour of the series: that of its algorithm, or a shade of it if several series have it. */
 struct shade legend_colour(const struct plot_runs *runs, unsigned series);
-/* Gives the look of each series that colour in this chart. */
+/* Gives the look of each series that colour in this chart, and dots if it is unsafe. */
 void legend_use_shades(struct chart *chart, const struct plot_runs *runs);
 /* gnuplot's words for a look; and for the line of an objective, which gets an entry. */
 const char *legend_style(struct chart *chart, unsigned look);

@@ -360,7 +360,7 @@ static void write_names(const struct sheet *s, const struct chart_panel *p,
         const char *colour = p->y.marks[i].colour != NULL ? p->y.marks[i].colour : COLOUR_INK;
         y += sheet_put_lines(s, &name, left - 0.5, y,
                              phrase_format("right textcolor rgb '%s'", colour).text);
-        (void) sheet_put_lines(s, &remark, left - 0.5, y, "right textcolor rgb violation_colour");
+        (void) sheet_put_lines(s, &remark, left - 0.5, y, "right textcolor rgb split_colour");
     }
     if (p->x.kind != MARKS_NAMES)
         return;

@@ -4,6 +4,7 @@
 #include <strings.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/file_names.h"
 #include "analysis/base/text.h"
 #include "analysis/plot/board/board.h"
 #include "analysis/plot/caveats.h"
@@ -53,7 +54,7 @@ static void take_texts(struct chart *chart, const struct plot_request *request)
     if (request->title != NULL)
         chart->title = request->title;
     if (request->title != NULL && *request->title == '\0')
-        chart->faults = chart->setup = NULL;
+        chart_omit_setup(chart);
     for (unsigned i = 0; i < chart->panel_count; i++) {
         struct chart_panel *p = &chart->panels[i];
         if (request->x_label != NULL && p->x.label != NULL)
@@ -77,13 +78,14 @@ static void note_untested(const struct plot_kind *kind, struct chart *chart,
     const uint64_t early = runs->untested.ended_early;
     const bool is_shown = chart->panels->board != NULL && chart->panels->board->shows_untested;
     if (untested_skips(&runs->untested) && !kind->over_time && !is_shown)
-        chart_note(chart, "%s.", caveats_reasons(chart, &runs->untested));
+        chart_caution(chart, caveats_reasons(chart, &runs->untested));
     if (early == 0 || kind->over_time)
         return;
     if (early == runs->count)
         chart->empty = "no complete run has a value";
     else
-        chart_note(chart, "No values from %s that ended early.", phrase_counted(early, "run").text);
+        chart_caution(chart, chart_words(chart, "No values from %s that ended early",
+                                         phrase_counted(early, "run").text));
 }
 
 static void explain_emptiness(struct chart *chart, const struct plot_runs *runs)
@@ -99,7 +101,7 @@ static bool note_missing_runs(struct database *database, struct chart *chart,
     if (!missing_runs_read(database, &chart->arena, &chart->missing, failure))
         return false;
     if (chart->missing != NULL)
-        chart_note(chart, SWEEP_INCOMPLETE ".");
+        chart_caution(chart, SWEEP_INCOMPLETE);
     return true;
 }
 
@@ -174,10 +176,14 @@ static bool build_chart(const struct plot_kind *kind, struct database *database,
         explain_emptiness(chart, runs);
     if (chart->title == NULL && runs->count > 0)
         chart->title = chart_words(chart, "%s", runs_title(runs, &chart->arena));
+    if (chart->title != NULL && file_name_is_yaml(chart->title))
+        chart->title = chart->subject;
+    if (chart->omission != NULL)
+        chart_caution(chart, chart->omission);
     const struct board *board = chart->panels->board;
     const bool counts_runs = !request->one_run && (board == NULL || !board->divides_variants);
     if (good && chart->empty == NULL && !is_observed && !kind->over_time)
-        good = setup_describe(database, runs, counts_runs, chart, failure);
+        good = setup_describe(database, runs, counts_runs, NULL, chart, failure);
     take_texts(chart, request);
     const bool has_own_axes = kind->over_time || chart->panels->board != NULL;
     if (good && chart->empty == NULL)

@@ -21,6 +21,7 @@ enum plot_curves {
 struct plot_request {
     enum plot_curves curves;    /* of the plot `overview` */
     enum plot_style style;      /* of the plot `distribution` */
+    bool has_style;             /* the user has chosen it */
     const char *const *metrics; /* --metric, in order */
     unsigned metric_count;
     bool has_usual_metric; /* a preset has chosen it, and not the user */

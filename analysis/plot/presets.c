@@ -103,6 +103,7 @@ bool preset_build(const struct plot_kind *kind, struct database *database, struc
     full.metric_count = is_named ? request->metric_count : 1;
     full.has_usual_metric = !is_named;
     full.style = preset->style;
+    full.has_style = true;
     full.curves = preset->curves;
     full.x_log = request->x_log == LOG_AUTOMATIC ? preset->log : request->x_log;
     full.y_log = request->y_log == LOG_AUTOMATIC ? preset->log : request->y_log;

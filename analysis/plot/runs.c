@@ -205,23 +205,20 @@ const struct verdict *runs_verdict(struct database *database, struct plot_runs *
     return runs->verdict;
 }
 
-static void note_problems_of_group(struct plot_run *run, const struct problems *problems)
-{
-    run->split_brain = problems_have_overlap(problems);
-    run->late_writes = problems_have(problems, PROBLEM_SPLIT_BRAIN) && !run->split_brain;
-    run->lost_writes = problems_have(problems, PROBLEM_LOST_WRITES);
-}
-
-/* A plot can divide a group by its drawn settings, and no part must get the problems of another. */
+/* As in `run`, a late write counts as split brain. */
 static void note_own_problems(struct plot_runs *runs, const struct contender *group)
 {
     for (const struct scores *own = group->runs; own < group->runs + group->run_count; own++) {
         struct plot_run *run = runs_find(runs, own->run);
         if (run == NULL)
             continue;
-        run->split_brain = own->of[SCORE_SPLIT_BRAIN] > 0;
-        run->late_writes = own->of[SCORE_LATE_WRITES] > 0 && !run->split_brain;
-        run->lost_writes = own->of[SCORE_LOST_WRITES] > 0;
+        const double *of = own->of;
+        run->violation = of[SCORE_BROKEN] > 0;
+        run->split_brain = of[SCORE_SPLIT_BRAIN] > 0 || of[SCORE_LATE_WRITES] > 0;
+        run->double_grants = of[SCORE_DOUBLE_GRANTS] > 0;
+        run->stale_writes = of[SCORE_STALE_WRITES] > of[SCORE_LATE_WRITES] + of[SCORE_LOST_WRITES];
+        run->lost_writes = of[SCORE_LOST_WRITES] > 0;
+        run->has_workload = group->traits.writes;
     }
 }
 
@@ -229,16 +226,8 @@ bool runs_find_writers(struct database *database, const struct contenders *all,
                        struct plot_runs *runs, struct failure *failure)
 {
     runs->contenders = all;
-    for (unsigned i = 0; i < runs->count; i++) {
-        struct plot_run *run = &runs->runs[i];
-        if (run->group == GROUP_NONE)
-            continue;
-        note_problems_of_group(run, &all->all[run->group].problems);
-        run->has_workload = all->all[run->group].traits.writes;
-    }
     for (uint32_t group = 0; group < runs->groups->count; group++)
-        if (runs->groups->groups[group].drawn)
-            note_own_problems(runs, &all->all[group]);
+        note_own_problems(runs, &all->all[group]);
     struct stored_value value;
     struct selection values = select_values(database, "storms", &value, failure);
     while (selection_next(&values)) {
@@ -566,5 +555,7 @@ const char *runs_title(const struct plot_runs *runs, struct arena *arena)
     const char *all = first;
     for (unsigned i = 1; i < titles->count; i++)
         all = arena_format(arena, "%s vs. %s", all, titles->texts[i].text);
+    if (titles->count > 2 && file_name_is_yaml(first) != file_name_is_yaml(all))
+        return "Several scenarios";
     return titles->count == 2 || strlen(all) <= TITLE_BYTES ? all : "Several scenarios";
 }

@@ -30,13 +30,10 @@ struct plot_run {
     struct plot_parameter *parameters;
     unsigned parameter_count;
     uint32_t group; /* the run's group in `compare`; GROUP_NONE for a run that is stored twice */
-    /* The problems of some run of its group; or only its own, if the seeds draw settings.
-     * `late_writes` stands for PROBLEM_SPLIT_BRAIN without an overlap of two leaders. */
-    bool split_brain, late_writes, lost_writes;
+    /* What was unsafe. `stale_writes` are only those that the other problems do not explain. */
+    bool violation, split_brain, double_grants, stale_writes, lost_writes;
     bool has_workload;
-    /* If a variant lost writes and another one cannot measure them, these replace `lost_writes`:
-     * its variant is of the first kind, or of the second. */
-    bool unmarked_losses, unmeasured_losses;
+    bool unmeasured_losses; /* its variant cannot count lost writes, and another one lost some */
     double timeout;       /* in s; 0: unknown, equal in all groups, or shown by their names */
     double least_timeout; /* the lower end of a random `timeout`; 0: unknown */
     bool untested;        /* see untested_skips() */

@@ -118,7 +118,7 @@ void scatter_write(struct chart *chart, const struct scatter *s)
     unsigned series = 0;
     panel->x = s->x.axis;
     panel->y = s->y.axis;
-    panel->height = s->joined ? 28 : 17; /* the steps need room */
+    panel->height = s->joined ? 26 : 20; /* the steps need room */
     chart->wide |= s->joined;
     fprintf(chart->program, "array look[%u]\n", s->count);
     for (unsigned i = 0; i < s->count; i++) {
@@ -143,7 +143,7 @@ void scatter_write(struct chart *chart, const struct scatter *s)
         chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.estimate, y.low});
         chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.estimate, y.high});
         CHART_ROW(chart, x.estimate, x.low, x.high, y.estimate, y.low, y.high,
-                  scatter_symbol_size(s, p->size));
+                  s->joined ? 0.55 + 0.75 * p->size : 1.15);
         if (!s->joined || i + 1 == s->count || p[1].look != p->look)
             chart_series_end(chart);
     }
@@ -155,9 +155,4 @@ void scatter_write(struct chart *chart, const struct scatter *s)
         write_steps(chart, panel, s);
     if (numbered)
         write_numbers(chart, panel, s);
-}
-
-double scatter_symbol_size(const struct scatter *s, double size)
-{
-    return s->joined ? 0.55 + 0.75 * size : 1.15;
 }

@@ -29,9 +29,6 @@ struct scatter {
     const char *choice; /* the legend's words for a chosen point; NULL: its name says so */
 };
 
-/* The size of a symbol, for the `size` of its point; 1 is the usual one. */
-double scatter_symbol_size(const struct scatter *scatter, double size);
-
 /* Writes a panel and its legend. Points have their names, or numbers if their looks do not tell
  * them apart. Up to SCATTER_NAMES_MAX points on lines have their steps, where there is room. */
 void scatter_write(struct chart *chart, const struct scatter *scatter);

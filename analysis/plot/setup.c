@@ -6,7 +6,6 @@
 
 #include "analysis/compare/regression/regression.h"
 #include "analysis/plot/axis.h"
-#include "analysis/plot/board/board.h"
 #include "analysis/plot/legend.h"
 #include "analysis/runner/scenario_text/model.h"
 #include "analysis/runner/stored_text.h"
@@ -21,6 +20,7 @@
 #define LONE_BYTES 330u     /* of a list of faults; about three lines */
 #define NOTABLY_LONGER 1.25 /* than the timeout that the scenario sets */
 #define VALUE_BYTES 24u     /* a longer value is a list or a mapping */
+#define LINE_BYTES 90u      /* of the setup below a title, however wide the picture is */
 
 /* What the variants have in common. A text in which they differ is NULL. */
 struct common {
@@ -337,26 +337,70 @@ static bool describe_changes(struct database *database, const struct plot_runs *
     const bool are_known = good && old.scenario != NULL && new.scenario != NULL;
     const char *list = are_known ? list_changes(arena, old.scenario, new.scenario) : "";
     if (*list != '\0')
-        chart->setup = arena_format(
-            arena, "%s%sChanged in “%s”: %s", chart->setup != NULL ? chart->setup : "",
-            chart->setup != NULL ? " " : "", names_own_or_given(chart, shown, groups[1].name),
-            sentence(arena, list));
+        chart_note(chart, "Changed in “%s”: %s", names_own_or_given(chart, shown, groups[1].name),
+                   sentence(arena, list));
     stored_scenario_free(&old);
     stored_scenario_free(&new);
     return good;
 }
 
-/* ---- The subtitle ---------------------------------------------------------------------------- */
+/* ---- The line below the title, and the caption ----------------------------------------------- */
+
+/* NULL if that is empty or too long. */
+static const char *line_of(struct arena *arena, const char *faults, const char *facts)
+{
+    const char *joint = *faults != '\0' && *facts != '\0' ? "; " : "";
+    const char *line = arena_format(arena, "%s%s%s", setup_capitalised(arena, faults), joint, facts);
+    return *line != '\0' && strlen(line) <= LINE_BYTES ? setup_with_dashes(arena, line) : NULL;
+}
+
+/* "the leader crashes, then the leader pauses" becomes "the leader crashes, pauses". */
+static const char *with_one_subject(struct arena *arena, const char *text)
+{
+    if (!starts_with(text, "the "))
+        return text;
+    const int length = (int) (strlen("the ") + strcspn(text + strlen("the "), " "));
+    const char *again = arena_format(arena, ", then %.*s ", length, text);
+    for (const char *at; (at = strstr(text, ", then ")) != NULL && starts_with(at, again);)
+        text = arena_format(arena, "%.*s, %s", (int) (at - text), text, at + strlen(again));
+    return text;
+}
+
+static void write_setups(struct chart *chart, const struct common *c, const char *runs,
+                         bool tells_faults)
+{
+    static const enum model_fact main_facts[] = {FACT_NODES, FACT_TIMEOUT, FACT_LOSS};
+    struct arena *arena = &chart->arena;
+    const char *design = c->is_drawn ? NULL : c->brief.facts[FACT_DESIGN];
+    const char *name = design != NULL ? caption_algorithm(arena, design) : "", *facts = name;
+    for (size_t i = 0; !c->is_drawn && i < sizeof main_facts / sizeof *main_facts; i++)
+        facts = with_item(arena, facts, c->brief.facts[main_facts[i]]);
+    facts = with_item(arena, facts, runs);
+    const char *least = with_item(arena, name, runs);
+    const char *whole = c->are_lone ? "each run has one failure" : faults_clause(arena, c);
+    const char *brief = c->brief.faults[BRIEF_FORMS - 1];
+    if (tells_faults && whole != NULL) {
+        brief = brief != NULL && *brief != '\0' && !c->is_drawn ? with_one_subject(arena, brief) : whole;
+        chart->setups[0] = line_of(arena, whole, facts);
+        chart->setups[1] = line_of(arena, brief, facts);
+        chart->setups[2] = line_of(arena, brief, least);
+    }
+    chart->setups[3] = line_of(arena, "", facts);
+    chart->setups[4] = line_of(arena, "", least);
+}
 
 bool setup_describe(struct database *database, const struct plot_runs *shown, bool counts_runs,
-                    struct chart *chart, struct failure *failure)
+                    const char *run, struct chart *chart, struct failure *failure)
 {
     struct common c
         = {.are_lone = shown->contenders != NULL && shown->contenders->are_lone_failures};
     if (!read_common(database, shown, &chart->arena, &c, failure))
         return false;
-    if (chart->panels->board != NULL && chart->panels->board->describes_faults)
-        c.lone = NULL;
+    c.draws = c.is_drawn ? list_draws(&chart->arena, shown) : NULL;
+    const char *runs
+        = chart_words(chart, "%s%s%s", c.fewest_runs < c.most_runs ? "up to " : "",
+                      phrase_counted(c.most_runs, "run").text, c.variants > 1 ? " each" : "");
+    write_setups(chart, &c, counts_runs ? runs : run, run == NULL);
     c.brief.facts[FACT_TRANSPORT] = transports_clause(&chart->arena, &c);
     const char **facts = c.brief.facts;
     if (facts[FACT_TIMEOUT] != NULL && c.longer != NULL) {
@@ -365,10 +409,10 @@ bool setup_describe(struct database *database, const struct plot_runs *shown, bo
     }
     if (facts[FACT_LINKS] == NULL && facts[FACT_LATENCY] != NULL)
         facts[FACT_LINKS] = "other latencies on some links";
-    c.draws = c.is_drawn ? list_draws(&chart->arena, shown) : NULL;
     const struct setup setup = describe(&chart->arena, &c, counts_runs);
-    chart->faults = setup.faults;
-    chart->setup = setup.facts;
+    chart->experiment = setup.faults != NULL ? setup.faults : setup.facts;
+    if (setup.faults != NULL && setup.facts != NULL)
+        chart->experiment = arena_format(&chart->arena, "%s %s", setup.faults, setup.facts);
     return describe_changes(database, shown, chart, failure);
 }
 

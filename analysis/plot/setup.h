@@ -1,15 +1,16 @@
-/* The subtitle of a plot: its faults and its set-up, in the words of `conclave check`. It states
- * only what all runs have in common; the axes and the names show the rest. */
+/* The faults and the setup of a plot, in the words of `conclave check`: in short below the title,
+ * and in full in the caption. Both state only what all runs have in common. */
 #ifndef CONCLAVE_PLOT_SETUP_H
 #define CONCLAVE_PLOT_SETUP_H
 
 #include "analysis/plot/chart.h"
 #include "analysis/plot/runs.h"
 
-/* Sets chart->faults and chart->setup. `shown` are the runs in the picture, at least one. With
- * `counts_runs`, it also says how many runs each variant has. False: *failure says why. */
+/* Sets chart->setups and chart->experiment. `shown` are the runs in the picture, at least one. With
+ * `counts_runs`, it also says how many runs each variant has. `run` is NULL, or names the run of a
+ * plot over time, which shows its faults itself. False: *failure says why. */
 bool setup_describe(struct database *database, const struct plot_runs *shown, bool counts_runs,
-                    struct chart *chart, struct failure *failure);
+                    const char *run, struct chart *chart, struct failure *failure);
 
 /* Gives varied keys such as `faults.0.for` the caption "Pause length", if that names one fault in
  * all variants. False: *failure says why. */

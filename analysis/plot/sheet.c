@@ -143,11 +143,6 @@ double sheet_put_lines(const struct sheet *s, const struct lines *lines, double 
 
 /* ---- Types ----------------------------------------------------------------------------------- */
 
-double sheet_small(const struct sheet *s)
-{
-    return s->has_small_type ? SHEET_SMALL : 1;
-}
-
 /* A terminal has only one type. */
 static double size_of(const struct sheet *s, struct type type)
 {
@@ -160,7 +155,7 @@ static double stretch_of(const struct sheet *s, struct type type)
 }
 
 /* canvas_write() defines `bold` and `font_size`. */
-static struct phrase words_of(const struct sheet *s, struct type type, const char *align)
+struct phrase sheet_type_words(const struct sheet *s, struct type type, const char *align)
 {
     if (s->cells)
         return phrase_format("%s", align);
@@ -178,7 +173,7 @@ void sheet_put_text(const struct sheet *s, const char *text, struct type type, d
                     const char *align)
 {
     sheet_put_line(s, (struct line){text, strlen(text)}, false, x, y,
-                   words_of(s, type, align).text);
+                   sheet_type_words(s, type, align).text);
 }
 
 double sheet_put_paragraph(const struct sheet *s, const char *text, struct type type, double x,
@@ -188,6 +183,6 @@ double sheet_put_paragraph(const struct sheet *s, const char *text, struct type 
     const double step = SHEET_LINE * size_of(s, type);
     for (unsigned i = 0; i < lines.count; i++)
         sheet_put_line(s, lines.all[i], lines.cut && i + 1 == lines.count, x,
-                       top + (i + 0.5) * step, words_of(s, type, "left").text);
+                       top + (i + 0.5) * step, sheet_type_words(s, type, "left").text);
     return lines.count * step;
 }

@@ -36,13 +36,9 @@ struct lines letters_wrap(const char *text, double width, unsigned most, bool ce
 struct sheet {
     FILE *out; /* takes gnuplot's commands; NULL: only measure */
     double width, height;
-    bool cells;          /* it is a terminal, where all heights are whole lines */
-    bool is_narrow;      /* at most 8.5 cm, or below 600 pixels: panels stand below each other */
-    bool has_small_type; /* SHEET_SMALL still gives at least 7 pt */
-    bool is_short;       /* its given height leaves no room for the set-up and for many notes */
+    bool cells;     /* it is a terminal, where all heights are whole lines */
+    bool is_narrow; /* at most 8.5 cm, or below 600 pixels: panels stand below each other */
 };
-
-#define SHEET_SMALL 0.87 /* the size of the type of footers and glosses */
 
 /* The look of a text. All zero is the usual one. */
 struct type {
@@ -51,8 +47,8 @@ struct type {
     bool is_bold;
 };
 
-/* SHEET_SMALL, or 1 where that would be illegible. */
-double sheet_small(const struct sheet *s);
+/* gnuplot's words for a label in this type. */
+struct phrase sheet_type_words(const struct sheet *s, struct type type, const char *align);
 /* The width of a text in this type. */
 double sheet_text_width(const struct sheet *s, const char *text, struct type type);
 /* Writes one line. `y` is its middle; `align` is "left", "center" or "right". */

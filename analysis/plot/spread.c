@@ -103,16 +103,14 @@ struct chart_panel *spread_write(struct chart *chart, const struct plot_runs *ru
         const struct row_writing w
             = {chart, scale, row, i + 1 + BELOW, (double) strtol(colour + 1, NULL, 16)};
         const double x = scale_value(scale, row->pooled);
-        struct chart_tag tag = {x, i + (has_bins ? 0.67 : 0.76), row->text, .place = TAG_ON};
+        const char *text = chart_words(chart, "%s%s", row->text, caveats_doubt(chart, caveats));
+        struct chart_tag tag = {x, i + (has_bins ? 0.67 : 0.76), text, .place = TAG_ON};
         chart_mark(chart, &panel->y, i + 1, names_of_series(chart, runs, i));
-        const char *warning = caveats_words(chart, caveats);
+        const char *hazard = caveats_hazard(chart, caveats);
         panel->y.marks[i].colour = runs->several_algorithms ? colour : NULL;
-        if (*warning != '\0')
-            panel->y.marks[i].remark = chart_words(chart, "(%s)", warning);
+        panel->y.marks[i].remark = hazard != NULL ? chart_words(chart, "(%s)", hazard) : NULL;
         if (row->count == 0)
-            tag = (struct chart_tag){NAN, i + 1, row->text, TAG_ON,
-                                     caveats_never_led(caveats) ? "rgb '" COLOUR_ALARM "'"
-                                                                : "rgb grey"};
+            tag = (struct chart_tag){NAN, i + 1, text, TAG_ON, "rgb grey"};
         else if (has_bins)
             write_histogram(&w);
         else

@@ -219,6 +219,7 @@ static bool build(struct database *database, struct plot_runs *runs,
     struct strips *s = begin(database, runs, *request, chart, failure);
     if (s == NULL)
         return false;
+    chart->subject = "Election rounds over time";
     struct rounds *all = arena_array(&chart->arena, s->run_count, sizeof *all);
     /* In a short range, narrow bars would show single rounds instead of a rate. */
     const double bin = bin_of(s->to - s->from, request->x_range != NULL ? 30 : BINS_MAX);

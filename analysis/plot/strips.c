@@ -65,7 +65,7 @@ static bool choose_time(struct strips *s, const char *range, struct failure *fai
 }
 
 static bool describe_setup(struct database *database, const struct strips *s,
-                           const struct plot_runs *runs, struct failure *failure)
+                           const struct plot_runs *runs, int64_t seed, struct failure *failure)
 {
     struct plot_runs shown
         = {.runs = arena_array(&s->chart->arena, s->run_count, sizeof *shown.runs),
@@ -74,7 +74,9 @@ static bool describe_setup(struct database *database, const struct strips *s,
            .contenders = runs->contenders};
     for (unsigned i = 0; i < s->run_count; i++)
         shown.runs[i] = *s->runs[i].run;
-    return s->is_observed || setup_describe(database, &shown, false, s->chart, failure);
+    const char *run = chart_words(s->chart, "one run%s, seed %lld",
+                                  s->run_count > 1 ? " each" : "", (long long) seed);
+    return s->is_observed || setup_describe(database, &shown, false, run, s->chart, failure);
 }
 
 struct strips *strips_begin(struct database *database, struct plot_runs *runs,
@@ -86,8 +88,7 @@ struct strips *strips_begin(struct database *database, struct plot_runs *runs,
     runs_group(runs, NULL, 0);
     *s = (struct strips){chart, shown, .is_observed = database_is_observed(database)};
     if (!choose_runs(s, runs, request, runs_max, failure)
-        || !choose_time(s, request->x_range, failure)
-        || !describe_setup(database, s, runs, failure))
+        || !choose_time(s, request->x_range, failure))
         return NULL;
     for (struct shown_run *r = shown; r < shown + s->run_count; r++)
         if (!history_read(database, request->path, r->run, &chart->arena, &r->history, failure))
@@ -100,6 +101,8 @@ struct strips *strips_begin(struct database *database, struct plot_runs *runs,
     const char *subject = s->run_count > 1 ? "One simulated run per variant" : "One simulated run";
     /* Among several runs, those with another seed have it in their names. */
     const int64_t seed = s->run_count > 1 ? wanted_seed(runs, request) : shown->run->seed;
+    if (!describe_setup(database, s, runs, seed, failure))
+        return NULL;
     if (!s->is_observed)
         chart_note(chart, "%s, seed %lld%s.", runs_max == 1 ? shown->name : subject,
                    (long long) seed, is_part ? part.text : "");

@@ -174,8 +174,8 @@ static void put_text(struct pen *p, const char *text, double x, double y, const 
     if (p->columns == 0) {
         fputs("set label ", p->out);
         chart_quote(p->out, text, strlen(text));
-        fprintf(p->out, " at graph %.5f, %.5f %s textcolor rgb '%s' front\n", x, 1 - panel_y(p, y),
-                how, colour);
+        fprintf(p->out, " at first at(%.5f), graph %.5f %s textcolor rgb '%s' front\n", x,
+                1 - panel_y(p, y), how, colour);
     }
     for (int at = cell_at(x, p->columns); p->columns > 0 && at < p->columns && *text != '\0';
          text += character_size(text)) {
@@ -285,7 +285,7 @@ static bool label_beside(struct pen *p, const struct span *span, struct phrase *
             return false;
     }
     put_text(p, text->text, at, 0.5, "left",
-             span->kind == SPAN_OUTAGE ? colours[COLOUR_OUTAGE].fill : "#000000");
+             span->kind == SPAN_SPLIT ? colours[COLOUR_SPLIT_BRAIN].fill : "#000000");
     return true;
 }
 
@@ -394,6 +394,8 @@ void strips_write(const struct strips *s, const struct panel_box *box, FILE *out
 {
     const double across = fmax(box->width - box->left - box->right, 1);
     enum { SHADE, BOXES, LABELS };
+    const struct chart_axis *x = &s->chart->panels->x;
+    fprintf(out, "at(share) = %.12g + share * %.12g\n", x->from, x->to - x->from);
     write_patterns(s, out);
     fputs("curves = 0\n$boxes << END_OF_DATA\n0 1 0 1 0xFFFFFF\n", out);
     for (int pass = SHADE; pass <= LABELS; pass++) {
@@ -479,8 +481,6 @@ static void print_legend(const struct chart *chart, int width, FILE *out)
     fputc('\n', out);
     for (unsigned i = 0; i < chart->caution_count; i++)
         fprintf(out, "%s\n", chart->cautions[i]);
-    if (chart->notes != NULL)
-        fprintf(out, "%s\n", chart->notes);
 }
 
 void strips_print(const struct chart *chart, FILE *out)

@@ -148,6 +148,7 @@ static bool build(struct database *database, struct plot_runs *runs,
     if (s == NULL)
         return false;
     const struct plot_run *run = s->runs->run;
+    chart->subject = chart_words(chart, "The term of each node over time");
     struct watch w = {s, arena_array(&chart->arena, run->nodes, sizeof *w.nodes), run->nodes,
                       .last = NODE_NONE};
     struct strip_curve *curves = arena_array(&chart->arena, COLOUR_SERIES + 1, sizeof *curves);

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/base/array.h"
 #include "analysis/compare/answer/verdict.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/legend.h"
@@ -107,7 +108,7 @@ static void list_lines(const struct trade *t, const struct axis *axis, struct sc
                        struct chart *chart)
 {
     for (unsigned series = 0; series < t->runs->series_count; series++) {
-        const char *name = names_of_series(chart, t->runs, series);
+        const char *name = legend_text(chart, t->runs, series, NULL);
         const unsigned before = s->count;
         for (unsigned at = 0; at < axis->count; at++)
             for (const struct point *p = t->points; p < t->points + t->count; p++)
@@ -130,8 +131,7 @@ static void list_lines(const struct trade *t, const struct axis *axis, struct sc
     struct arena *arena = &chart->arena;
     const char *ends = chart_words(chart, "%s to %s", caption_values(arena, axis->texts[0]),
                                    caption_values(arena, axis->texts[axis->count - 1]));
-    chart_caution(chart, chart_words(chart, "Small to large markers: %s",
-                                     caption_in_words(arena, axis->key, ends)));
+    chart_note(chart, "Small to large markers: %s.", caption_in_words(arena, axis->key, ends));
 }
 
 static void list_points(const struct trade *t, struct scatter *s, struct chart *chart)
@@ -157,24 +157,19 @@ static void name_undrawn(const struct trade *t, struct chart *chart)
     }
 }
 
-/* `axis` is that of the lines, if the points are joined. */
-static void tag_caveats(const struct trade *t, const struct axis *axis, const struct scatter *s,
-                        struct chart *chart)
+static void add_signs(const struct trade *t, const struct scatter *s, struct chart *chart)
 {
-    struct point_marks marks = {0};
+    struct chart_panel *panel = chart->panels;
     for (const struct point *p = t->points; p < t->points + t->count; p++) {
         if (!is_drawn(p))
             continue;
-        const double x = scale_value(&s->x, p->x->estimate), y = scale_value(&s->y, p->y->estimate);
-        const struct plot_run *run = p->caveats.run;
-        const double size = s->joined ? axis_find(axis, run) / (axis->count - 1.0) : 0;
-        caveats_count(&marks, p->caveats);
-        caveats_mark(chart, chart->panels, &marks,
-                     (struct marked_point){x, y, p->caveats, is_bound(p),
-                                           legend_look(t->runs, run->series),
-                                           scatter_symbol_size(s, size)});
+        const char *bound = caveats_bound(chart, is_bound(p));
+        const struct chart_dot dot
+            = {scale_value(&s->x, p->x->estimate), scale_value(&s->y, p->y->estimate),
+               .signs = chart_words(chart, "%s%s", bound, caveats_doubt(chart, p->caveats))};
+        if (*dot.signs != '\0')
+            ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, dot);
     }
-    caveats_explain(chart, &marks, s->joined ? t->runs : NULL);
 }
 
 /* A plot of some variants marks no choice, which would rest on others than it shows. */
@@ -247,6 +242,7 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
     if (drawn == 0)
         return chart_empty(chart, "no variant has values of both %s and %s", x->name, y->name);
 
+    chart->subject = chart_words(chart, "%s vs. %s", caption_metric(y).text, caption_metric(x).text);
     chart_note(chart, "The %s %s is better.", y->less_is_better ? "lower" : "upper",
                x->less_is_better ? "left" : "right");
     points_note_runs(chart, t->xs, "point", true);
@@ -270,7 +266,7 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
 
     legend_use_shades(chart, t->runs);
     scatter_write(chart, &s);
-    tag_caveats(t, &axis, &s, chart);
+    add_signs(t, &s, chart);
     if (!s.joined)
         name_undrawn(t, chart);
     return true;

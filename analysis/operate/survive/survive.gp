@@ -1,7 +1,7 @@
 # survive: the worst outcome for each kind of failure and each variant.
 #   $cells   column, row, text, remark, outcome (0 unaffected, 1 recovers, 2 two leaders or unsafe, 3 down, 4 no such case)
 array fill[5] = [0x90000000 + available_rgb, available_rgb, split_rgb, outage_rgb, fault_rgb]
-ink(outcome) = outcome == 3 ? outage_text_rgb : available_text_rgb
+ink(outcome) = outcome == 2 ? split_text_rgb : available_text_rgb
 unset grid
 unset border
 set style fill solid 1 noborder

@@ -9,7 +9,7 @@
 const char *const board_guide_names[BOARD_GUIDES] = {"n", "n log₂ n", "n²"};
 
 const struct board_cell absent_cell
-    = {CELL_ABSENT, NAN, NAN, NAN, .text = "", .size = NAN, .detail = "", .sign = "", .limit = NAN};
+    = {CELL_ABSENT, NAN, NAN, NAN, .text = "", .size = NAN, .sign = "", .limit = NAN};
 
 double board_guide(unsigned guide, double n)
 {
@@ -23,10 +23,15 @@ unsigned board_cell_count(const struct board *b)
 }
 
 /* In the order of points_index(). */
+unsigned board_index(const struct board *b, unsigned facet, unsigned series, unsigned x)
+{
+    return (series * b->facet_count + facet) * b->x_count + x;
+}
+
 struct board_cell *board_cell(const struct board *b, const struct board_panel *p, unsigned facet,
                               unsigned series, unsigned x)
 {
-    return &p->cells[(series * b->facet_count + facet) * b->x_count + x];
+    return &p->cells[board_index(b, facet, series, x)];
 }
 
 const char *board_colour(const struct board *b, unsigned facet, unsigned series)
@@ -37,13 +42,6 @@ const char *board_colour(const struct board *b, unsigned facet, unsigned series)
 bool cell_has_value(const struct board_cell *cell)
 {
     return cell->state == CELL_VALUE;
-}
-
-bool board_has_ends(const struct board *b)
-{
-    /* In four columns, they would take as much room as the curves. */
-    const bool has_room = b->series_count <= BOARD_ENDS_MAX && b->facet_columns != 4;
-    return b->has_curves && b->joins_points && has_room;
 }
 
 bool board_shows(const struct board *b, const struct board_panel *p, unsigned facet,
@@ -108,7 +106,9 @@ static double stretch_for(const struct board *b, const struct sheet *s, double h
 
 void board_write(const struct board *b, const struct sheet *s, double top, double height)
 {
-    fputs("unset border; unset tics; unset grid; set key off noautotitle; set clip two\n", s->out);
+    fputs("set key off noautotitle; set clip two; set border 1\n", s->out);
     (void) write_form(b, s, top, stretch_for(b, s, height));
-    fputs("unset logscale; plot [0:1] [0:1] NaN # draws the remaining texts\n", s->out);
+    fputs("unset border; unset tics; unset grid; unset logscale\n"
+          "plot [0:1] [0:1] NaN # draws the remaining texts\n",
+          s->out);
 }

@@ -7,10 +7,10 @@
 #include "analysis/plot/chart.h"
 #include "analysis/plot/sheet.h"
 
-#define BOARD_PANELS_MAX 24u /* for the metrics, and for every kind of failure */
+#define BOARD_PANELS_MAX 7u /* for the metrics, and for a problem */
 #define BOARD_GUIDES 3u
 #define BOARD_SHAPES 6u
-#define BOARD_ENDS_MAX 8u /* with more curves, the ends have no texts */
+#define BOARD_ENDS_MAX 8u /* more curves get a key, and no names at their ends */
 
 enum cell_state {
     CELL_ABSENT,    /* there is no such variant */
@@ -19,30 +19,19 @@ enum cell_state {
     CELL_VALUE
 };
 
-struct board_dot {
-    double value;
-    bool is_hollow; /* its run had split brain */
-};
-
 /* What a panel shows of one variant. Values are in the base unit. */
 struct board_cell {
     enum cell_state state;
-    double value, low, high;      /* with its interval; NAN without a value */
-    const struct board_dot *dots; /* the values behind `value`, ascending; only in rows */
-    unsigned dot_count;
-    const char *text;   /* "1.13 s", "16 of 40" */
-    double size;        /* the mean one of a problem, in the runs that had it; or NAN */
-    const char *detail; /* that size in words, such as "28 s"; or "" */
-    const char *sign;   /* beside its point: "≥" for a bound, "†" if it is not fully tested */
-    double limit;       /* of an objective; or NAN */
+    double value, low, high; /* with its interval; NAN without a value */
+    const char *text;        /* "1.13 s", "16 of 40" */
+    double size;             /* the mean one of a problem, in the runs that had it; or NAN */
+    const char *sign;        /* beside its point: "≥" for a bound, "†" if it is not fully tested */
+    double limit;            /* of an objective; or NAN */
     const char *limit_style;
-    bool fails;           /* that objective */
-    bool is_chosen;       /* by the board's answer */
-    bool is_hollow;       /* some run had split brain */
-    bool may_look_better; /* because of that split brain, so a "!" follows its value */
-    bool is_bound;        /* its value is a lower bound */
-    bool has_interval;    /* else `low` and `high` are only its value again */
-    unsigned runs;        /* that gave its value */
+    bool fails;        /* that objective */
+    bool is_bound;     /* its value is a lower bound */
+    bool has_interval; /* else `low` and `high` are only its value again */
+    unsigned runs;     /* that gave its value */
 };
 
 extern const struct board_cell absent_cell;
@@ -56,16 +45,22 @@ struct board_range { /* the user's; both 0: the data choose it */
     double from, to;
 };
 
+enum panel_kind {
+    PANEL_METRIC,
+    PANEL_SHARE, /* of the runs that had a problem */
+    PANEL_RATE   /* false failovers a day */
+};
+
 struct board_panel {
-    const char *title, *gloss;
-    const struct metric_info *metric; /* NULL: the share of each row's runs with a problem */
+    enum panel_kind kind;
+    const char *title, *gloss;        /* the gloss follows the title; it can be "" */
+    const struct metric_info *metric; /* only of PANEL_METRIC */
     struct board_cell *cells;         /* see board_cell() */
-    const char *problem, *fill;       /* its name follows "runs with"; the colour of its cells */
+    const char *name;                 /* in the CSV */
+    const char *problem;              /* its name follows "runs with" */
     const char *size_name;            /* of that problem: "time" or "count"; or NULL */
-    bool shows_means;                 /* and not percentiles or maxima */
-    bool pools_events;                /* a dot is an event such as a failover, and not a run */
-    bool uses_student;                /* for its intervals */
-    bool lacks_interval;              /* a cell has too few values for one */
+    const char *fill;                 /* of its bars; NULL: the colours of the rows */
+    bool adds_split_brain;            /* its bars continue in red, by that time */
     bool is_logarithmic;
     bool has_guides; /* for growth with n, n log n and n² */
     struct board_range range;
@@ -75,49 +70,28 @@ struct board_panel {
 
 struct board_series {
     const char *name;       /* "" for the only curve */
-    const char *timeout;    /* of a row, if the rows have unequal ones; or NULL */
+    const char *full_name;  /* with its hazard: "Bully (split brain)" */
+    bool is_unsafe;         /* in some cell */
     const char *colour;     /* "#RRGGBB" */
     unsigned letter, shape; /* of its marker, in a terminal and elsewhere; from 0 */
 };
 
 struct board_facet {     /* or a block of rows */
     const char *heading; /* "" for the only one */
-    const char *remark;  /* on a block; or "" */
     const char *colour;  /* of all its series; or NULL */
 };
 
-/* ---- The strip below curves, which counts the runs with a problem ---- */
-
-struct strip_problem {
-    const char *title, *gloss; /* its heading */
-    const char *name;          /* follows "runs with" */
-    const char *fill;          /* "#RRGGBB" */
-    bool counts_runs;          /* else its cells have only verdicts */
-};
-
-struct strip_cell {
-    const char *text; /* the number of runs; NULL: nothing is drawn */
-    double share;     /* of the cell's runs */
-    bool is_verdict;  /* on all runs together, so `share` counts none */
-};
-
-struct strip_row { /* one for each problem, and each series that had it */
-    const struct strip_problem *problem;
-    unsigned series;
-    struct strip_cell *cells; /* for each facet, those of all values of x */
-};
-
-struct board_strip {
-    struct strip_problem *problems; /* those that a row shows, the worst first */
-    unsigned problem_count;
-    struct strip_row *rows;
-    unsigned row_count; /* 0: the board has no strip */
+/* What makes a variant unsafe. All panels show it. */
+struct board_hazard {
+    const char *name; /* "split brain"; NULL: no run was unsafe */
+    double time;      /* with two leaders, as the mean of all runs */
+    const char *text; /* that time in words */
 };
 
 struct board {
     bool has_curves;
-    bool has_answer; /* its x axis is the timeout, and a ring marks the choice */
-    struct board_strip strip;
+    const struct board_hazard *hazards; /* by board_index() */
+    unsigned choice;                    /* the same index of the chosen variant; or UINT_MAX */
     struct board_panel panels[BOARD_PANELS_MAX];
     unsigned panel_count;
     struct board_series *series; /* the curves of a facet, or the rows of a block */
@@ -130,21 +104,19 @@ struct board {
     unsigned x_count;       /* 1 for rows */
     bool joins_points;      /* something lies between two values of x */
     const char *no_leader, *never_elects; /* the short and the long words for CELL_NO_LEADER */
-    bool is_bare;          /* the user named its metrics, so only the notes count problems */
+    bool is_bare;          /* the user named its metrics, so no problem gets a panel */
     bool shows_untested;   /* such cells have all runs that did not test the scenario */
-    bool describes_faults; /* each block has one failure, and says what that does */
     bool omits_runs;       /* some of the chosen runs are in no cell */
     bool divides_variants; /* a cell has only a part of a variant's runs */
     double timeout;        /* its place on an axis of fault lengths; or 0 */
 };
 
 unsigned board_cell_count(const struct board *b);
+unsigned board_index(const struct board *b, unsigned facet, unsigned series, unsigned x);
 struct board_cell *board_cell(const struct board *b, const struct board_panel *p, unsigned facet,
                               unsigned series, unsigned x);
 const char *board_colour(const struct board *b, unsigned facet, unsigned series);
 bool cell_has_value(const struct board_cell *cell);
-/* Whether its curves have texts at their ends. */
-bool board_has_ends(const struct board *b);
 /* Whether the panel has anything to show of a series in a facet. */
 bool board_shows(const struct board *b, const struct board_panel *p, unsigned facet,
                  unsigned series);

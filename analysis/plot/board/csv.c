@@ -1,4 +1,4 @@
-/* The CSV of a board: a row for each cell of its panels, and of its strip. */
+/* The CSV of a board: a row for each cell of its panels, and of each problem that occurred. */
 #include <math.h>
 
 #include "analysis/base/csv.h"
@@ -18,8 +18,7 @@ struct csv_row {
 
 static const struct caveats *caveats_at(const struct board_reading *r, struct csv_row row)
 {
-    const struct board *b = r->board;
-    return &r->caveats[board_cell(b, b->panels, row.facet, row.series, row.x) - b->panels->cells];
+    return &r->caveats[board_index(r->board, row.facet, row.series, row.x)];
 }
 
 static void write_x(FILE *out, const struct board *b, unsigned x)
@@ -47,11 +46,6 @@ static void write_row(const struct board_reading *r, struct csv_row row)
               caveats_at(r, row)->untested);
 }
 
-static const char *name_of_problem(struct chart *chart, const char *problem)
-{
-    return chart_words(chart, "share of runs with %s", problem);
-}
-
 static void write_series(const struct board_reading *r, const struct board_panel *p,
                          struct csv_row row)
 {
@@ -72,6 +66,7 @@ static void write_series(const struct board_reading *r, const struct board_panel
         size.metric = chart_words(r->chart, "mean %s of %s in the runs that had any", p->size_name,
                                   p->problem);
         size.estimate = cell->size;
+        size.low = size.high = NAN;
         size.runs = (unsigned) lround(cell->value * cell->runs);
         write_row(r, size);
     }
@@ -79,28 +74,10 @@ static void write_series(const struct board_reading *r, const struct board_panel
 
 static void write_panel(const struct board_reading *r, const struct board_panel *p)
 {
-    struct csv_row row
-        = {.metric = p->metric != NULL ? p->metric->name : name_of_problem(r->chart, p->problem)};
+    struct csv_row row = {.metric = p->name};
     for (row.facet = 0; row.facet < r->board->facet_count; row.facet++)
         for (row.series = 0; row.series < r->board->series_count; row.series++)
             write_series(r, p, row);
-}
-
-static void write_strip_row(const struct board_reading *r, const struct strip_row *s)
-{
-    const struct board *b = r->board;
-    struct csv_row row = {name_of_problem(r->chart, s->problem->name), .series = s->series,
-                          .low = NAN, .high = NAN};
-    for (unsigned i = 0; i < b->facet_count * b->x_count; i++) {
-        if (s->cells[i].text == NULL)
-            continue;
-        row.facet = i / b->x_count;
-        row.x = i % b->x_count;
-        row.estimate
-            = s->cells[i].is_verdict && s->cells[i].share > 0 ? (double) NAN : s->cells[i].share;
-        row.runs = caveats_at(r, row)->runs;
-        write_row(r, row);
-    }
 }
 
 void board_write_csv(const struct board_reading *r)
@@ -108,7 +85,8 @@ void board_write_csv(const struct board_reading *r)
     const struct board *b = r->board;
     chart_csv_block(r->chart, CSV_OF_BOARD);
     for (unsigned i = 0; i < b->panel_count; i++)
-        write_panel(r, &b->panels[i]);
-    for (unsigned i = 0; i < b->strip.row_count; i++)
-        write_strip_row(r, &b->strip.rows[i]);
+        if (b->panels[i].kind != PANEL_SHARE)
+            write_panel(r, &b->panels[i]);
+    for (unsigned i = 0; !b->is_bare && i < r->problem_count; i++)
+        write_panel(r, &r->problems[i].panel);
 }

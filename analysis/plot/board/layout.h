@@ -20,11 +20,10 @@ struct facet {
     const struct sheet *sheet;
     const struct board_panel *panel;
     unsigned index;
-    unsigned first, count; /* the facets that stand side by side, with this one */
-    struct area area;      /* between the axes, with the band for "no leader" */
+    struct area area; /* between the axes, with the band for "no leader" */
     struct ruler y;
-    bool names_y;      /* that axis has its numbers, and the strip its names */
-    bool names_curves; /* else a key does */
+    bool names_x, names_y; /* these axes have their numbers */
+    bool names_curves;     /* at their ends */
 };
 
 struct spot {
@@ -33,24 +32,20 @@ struct spot {
 
 /* The place of a point on the sheet. False: it is not drawn. */
 bool facet_point(const struct facet *f, unsigned series, unsigned x, struct spot *spot);
-/* The room that the texts right of the curves need. */
-double facet_end_width(const struct facet *f);
+/* gnuplot's words for a height on the sheet, as a value of the y axis. */
+struct phrase facet_height(const struct facet *f, double y);
 double facet_least_height(const struct facet *f);
-/* Writes the values below an x axis from `left` to `right`. Returns their height. */
-double facet_write_x(const struct board *b, const struct sheet *s, double left, double right,
-                     double top);
+/* The height of the values below an x axis of this length. */
+double facet_x_height(const struct board *b, const struct sheet *s, double length);
 void facet_write(const struct facet *whole);
-/* rings.c: marks the chosen points. */
-void rings_write(const struct facet *f);
 
-/* ---- The strip below the curves of the first panel: strip.c ---------------------------------- */
+/* ---- The texts at the curves: labels.c ------------------------------------------------------- */
 
-/* Makes room on the x axis for the cells at its ends. */
-void strip_widen_axis(struct board *b);
-/* The room that the names left of the rows need. */
-double strip_name_width(const struct facet *f);
-/* Begins at the top of the column, which the headings can fill. Leaves out the rows of zeros.
- * Returns the bottom. */
-double strip_write(const struct facet *f, struct area column);
+/* The room that the names right of the curves need. */
+double labels_width(const struct facet *f);
+/* The height that they need. */
+double labels_height(const struct facet *f);
+/* Writes these names, the signs of the points, and the value of the choice. */
+void labels_write(const struct facet *f);
 
 #endif

@@ -1,24 +1,22 @@
 /* The panels of metrics. Their values are those of the tables of `compare`. */
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/plot/board/reading.h"
 #include "analysis/plot/legend.h"
+#include "analysis/plot/scale.h"
 #include "sim/observe/metric_traits.h"
 
-#define DOTS_MAX 200u   /* of a row */
-#define ALL_DOTS 3000.0 /* of a panel */
+#define VISIBLE_INTERVAL 0.02 /* of the highest value */
 
-/* Any other metric has its caption, and no gloss. */
+/* Any other metric has its caption. The definitions go into the notes. */
 static const struct {
-    const char *metric, *title, *gloss;
+    const char *metric, *title, *definition;
 } headings[] = {
-    {"downtime.total", "Downtime", "time without a usable leader, per run"},
-    {"write_outage.total", "Write outage", "time in which writes fail, per run"},
+    {"downtime.total", "Downtime", "the time without a usable leader"},
+    {"write_outage.total", "Write outage", "the time in which writes fail"},
     {"failover_time.mean", "Failover time", "from one leader to the next"},
-    {"availability", "Availability", "share of the time with a usable leader, with start-up"},
-    {"leader_changes", "Leader changes", "per run"},
+    {"availability", "Availability", "the share of the time with a usable leader, with start-up"},
     {"messages_per_reelection", "Messages per re-election", "without heartbeats"},
     {"messages_per_second", "Messages per second", "of all nodes"},
     {"election_messages", "Election messages", "of the whole run, without heartbeats"},
@@ -58,13 +56,13 @@ const char *board_words(struct chart *chart, const char *text)
 static void give_heading(struct chart *chart, struct board_panel *panel)
 {
     panel->title = board_words(chart, caption_metric(panel->metric).text);
-    panel->gloss = "";
     for (size_t i = 0; i < sizeof headings / sizeof *headings; i++)
         if (strcmp(headings[i].metric, panel->metric->name) == 0) {
             panel->title = board_words(chart, headings[i].title);
-            panel->gloss = board_words(chart, headings[i].gloss);
+            chart_note(chart, "%s: %s.", panel->title, board_words(chart, headings[i].definition));
+            return;
         }
-    if (*panel->gloss == '\0' && caption_remark(panel->metric) != NULL)
+    if (caption_remark(panel->metric) != NULL)
         chart_note(chart, "%s", board_words(chart, caption_remark(panel->metric)));
 }
 
@@ -88,42 +86,6 @@ static struct phrase value_words(const struct table *t, const struct table_row *
     if (unit == UNIT_RATIO)
         return table_value_text(t, row);
     return phrase_format("%s%s", row->at_least ? "≥ " : "", phrase_rough(row->estimate).text);
-}
-
-static int dots_ascending(const void *a, const void *b)
-{
-    const struct board_dot *left = a, *right = b;
-    const int order = seconds_ascending(&left->value, &right->value);
-    return order != 0 ? order : left->is_hollow - right->is_hollow;
-}
-
-/* Takes them evenly by rank, with both extremes. A value that the end of its run cut off below all
- * finished ones says nothing, and must not set the axis. */
-void measure_take_dots(const struct board_reading *r, const struct run_value *values, size_t all,
-                       struct board_cell *cell)
-{
-    const struct plot_runs *runs = r->plan->runs;
-    const size_t most = (size_t) fmin(fmax(ALL_DOTS / board_cell_count(r->board), 20), DOTS_MAX);
-    struct board_dot *dots = arena_array(&r->chart->arena, all, sizeof *dots);
-    double least = INFINITY;
-    size_t kept = 0;
-    for (size_t i = 0; i < all; i++)
-        least = values[i].open ? least : fmin(least, values[i].value);
-    for (size_t i = 0; i < all; i++) {
-        const struct scores *own = r->scores[runs_find(runs, values[i].run) - runs->runs];
-        if (values[i].value >= least || isinf(least))
-            dots[kept++] = (struct board_dot){values[i].value, own->of[SCORE_SPLIT_BRAIN] > 0};
-    }
-    qsort(dots, kept, sizeof *dots, dots_ascending);
-    size_t count = kept < most ? kept : most;
-    if (dots_ascending(dots, dots + kept - 1) == 0)
-        count = 1;
-    else if (count < kept)
-        chart_note(r->chart, "A row shows %zu dots, evenly by rank, with both extremes.", most);
-    for (size_t i = 1; i < count; i++)
-        dots[i] = dots[(uint64_t) i * (kept - 1) / (count - 1)];
-    cell->dots = dots;
-    cell->dot_count = (unsigned) count;
 }
 
 static void take_interval(const struct table *t, const struct table_row *row,
@@ -169,7 +131,6 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
     }
     cell.state = CELL_VALUE;
     cell.value = row->estimate;
-    cell.is_hollow = p->caveats[at].split_brain;
     cell.runs = (unsigned) row->count;
     cell.is_bound = row->at_least;
     cell.fails = limit.result == OBJECTIVE_FAIL;
@@ -178,9 +139,7 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
     /* At the end of a curve, it would seem to hold for all points. */
     if (!isnan(limit.value) && limit.result == OBJECTIVE_PASS && !r->board->has_curves)
         verdict = " PASS";
-    cell.may_look_better = cell.is_hollow && metric_gains_from_split_brain(p->table.metric);
-    cell.text = chart_words(chart, "%s%s%s%s", value_words(&p->table, row).text,
-                            cell.may_look_better ? "!" : "", doubt, verdict);
+    cell.text = chart_words(chart, "%s%s%s", value_words(&p->table, row).text, doubt, verdict);
     cell.sign = chart_words(chart, "%s%s%s", caveats_bound(chart, cell.is_bound), doubt,
                             cell.fails     ? "×"
                             : is_undecided ? "?"
@@ -189,13 +148,11 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
         chart_caution(chart, limit.result == OBJECTIVE_TOO_FEW_RUNS
                                  ? "?: too few runs to judge the objective"
                                  : "?: the objective has no verdict");
+    if (cell.fails && r->board->has_curves)
+        chart_note(chart, "×: the objective fails.");
     if (*doubt != '\0')
         chart_caution(chart, "†: not fully tested");
     take_interval(&p->table, row, &cell);
-    const bool has_samples = p->table.of_elections && row->sample_count > 0;
-    if (!r->board->has_curves)
-        measure_take_dots(r, has_samples ? row->samples : row->values,
-                          has_samples ? row->sample_count : row->count, &cell);
     return cell;
 }
 
@@ -212,6 +169,38 @@ static bool lacks_interval(const struct board_panel *p, const struct table *t)
     return false;
 }
 
+/* Says in the notes what the values and their intervals are, and in short in the gloss. */
+static void explain_values(const struct board_reading *r, struct board_panel *p,
+                           const struct table *t)
+{
+    const struct board *b = r->board;
+    double highest = 0, widest = 0, highest_end = 0;
+    unsigned runs = 0;
+    for (const struct board_cell *cell = p->cells; cell < p->cells + t->count; cell++) {
+        highest = fmax(highest, cell->value);
+        highest_end = fmax(highest_end, cell->high);
+        widest = fmax(widest, cell->high - cell->low);
+        runs = cell->runs > runs ? cell->runs : runs;
+    }
+    const bool is_mean = t->kind == ESTIMATE_MEAN && runs > 1;
+    const bool is_total = strstr(p->metric->name, ".total") != NULL;
+    const bool is_wide = widest > (p->metric->unit == UNIT_RATIO ? 0 : VISIBLE_INTERVAL * highest);
+    const char *mean = !is_mean ? "" : is_total ? "mean per run" : "mean";
+    p->gloss = chart_words(r->chart, "%s%s%s", mean, is_mean && is_wide ? ", " : "",
+                           is_wide ? "95\u00a0% CI" : "");
+    if (t->kind != ESTIMATE_MEAN)
+        chart_note(r->chart, "%s: of all runs together.", p->title);
+    if (widest > 0)
+        chart_note(r->chart, "%s: 95\u00a0%% confidence intervals%s.",
+                   b->has_curves && b->joins_points ? "Bands" : "Whiskers",
+                   t->interval == INTERVAL_STANDARD && is_mean ? " of means (Student's t)" : "");
+    if (lacks_interval(p, t))
+        chart_note(r->chart, "%s with too few values have no interval.",
+                   b->has_curves ? "Points" : "Rows");
+    if (highest_end > SCALE_BAR_SPAN * highest)
+        chart_note(r->chart, "An interval that reaches the edge continues beyond it.");
+}
+
 static void note_gaps(const struct board_reading *r, const struct board_panel *p,
                       const struct points *points)
 {
@@ -225,17 +214,16 @@ static void note_gaps(const struct board_reading *r, const struct board_panel *p
             continue;
         runs += t->rows[i].runs;
         without += t->of_elections && t->rows[i].count > 0 ? 0 : t->rows[i].runs - t->rows[i].count;
-        if (counts_successes && (r->caveats[i].lost_writes || r->caveats[i].unmarked_losses))
-            chart_caution(chart, "Lost writes count as successful");
+        if (counts_successes && r->caveats[i].lost_writes)
+            chart_note(chart, "Lost writes count as successful.");
     }
     if (without > 0)
-        chart_caution(chart,
-                      chart_words(chart, "%s: no value in %s of %s", p->title,
-                                  phrase_count(without).text, phrase_counted(runs, "run").text));
+        chart_note(chart, "%s: no value in %s of %s.", p->title, phrase_count(without).text,
+                   phrase_counted(runs, "run").text);
 }
 
 /* The axis counts per run, also if the objective is a rate. */
-static void explain_rate(const struct board_reading *r, struct board_panel *panel,
+static void explain_rate(const struct board_reading *r, const struct board_panel *panel,
                          const struct points *p)
 {
     const struct objective_verdict *objective = objective_of(p);
@@ -253,22 +241,22 @@ static void explain_rate(const struct board_reading *r, struct board_panel *pane
     const struct phrase to = is_time ? phrase_seconds(most) : phrase_rough(most);
     const struct phrase limit
         = strcmp(from.text, to.text) == 0 ? to : phrase_format("%s to %s", from.text, to.text);
-    panel->gloss = chart_words(r->chart, "the objective's rate equals %s per run", limit.text);
+    chart_note(r->chart, "%s: the objective's rate equals %s per run.", panel->title, limit.text);
 }
 
 struct board_panel *measure_add(const struct board_reading *r, const struct points *p)
 {
     struct board *b = r->board;
-    struct board_panel panel = {.metric = p->table.metric,
-                                .shows_means = p->table.kind == ESTIMATE_MEAN,
-                                .pools_events = p->table.of_elections,
-                                .uses_student = p->table.interval == INTERVAL_STANDARD};
+    const char *name = p->table.metric->name;
+    struct board_panel panel = {PANEL_METRIC, .metric = p->table.metric, .name = name};
+    if (strcmp(name, "downtime.total") == 0 || strcmp(name, "write_outage.total") == 0)
+        panel.fill = colours[COLOUR_OUTAGE].fill;
     sim_assert(b->panel_count < BOARD_PANELS_MAX);
     panel.cells = arena_array(&r->chart->arena, p->table.count, sizeof *panel.cells);
     for (size_t i = 0; i < p->table.count; i++)
         panel.cells[i] = cell_of(r, p, i);
-    panel.lacks_interval = lacks_interval(&panel, &p->table);
     give_heading(r->chart, &panel);
+    explain_values(r, &panel, &p->table);
     explain_rate(r, &panel, p);
     note_gaps(r, &panel, p);
     b->panels[b->panel_count] = panel;

@@ -1,17 +1,15 @@
-/* Chooses the panels of a board: the time without service, each failure that occurred, the metrics
- * of the objectives or, without any, what else tells the variants apart. The user's metrics replace
- * all of them. */
+/* Chooses the panels of a board: the main metric, and the one problem that decides. The user's
+ * metrics replace both. */
+#include <limits.h>
 #include <math.h>
 #include <string.h>
 
 #include "analysis/compare/answer/facts.h"
 #include "analysis/plot/board/reading.h"
-#include "sim/observe/metric_traits.h"
 
-#define FILLED_PANELS 3u /* further ones are only for failures and objectives */
-#define DIFFERENCE 1.5   /* a smaller ratio is not worth a panel */
-#define PROPORTION 1.1   /* quotients of two panels that differ by less are the same */
-#define COUNT_MIN 2.0    /* smaller counts differ by that ratio too easily */
+#define USUAL_PANELS 2u
+#define DIFFERENCE 1.5 /* a smaller ratio is not worth a panel */
+#define COUNT_MIN 2.0  /* smaller counts differ by that ratio too easily */
 
 struct span {
     double least, most; /* of a metric's values; `least` is infinite if there is none */
@@ -69,45 +67,18 @@ static bool has_outages(const struct board_reading *r, const struct points *p)
     return false;
 }
 
-/* Whether the values are those of the first panel, times one factor. */
-static bool repeats_first(const struct board *b, const struct points *p)
+static bool has_all_values(const struct board_reading *r, const struct points *p)
 {
-    double least = INFINITY, most = 0;
-    unsigned count = 0;
-    if (b->panel_count == 0 || b->panels->metric == NULL)
-        return false;
-    for (size_t i = 0; i < p->table.count; i++) {
-        const double first = b->panels->cells[i].value, own = p->table.rows[i].estimate;
-        if (!points_have_value(p, i) || (first == 0 && own == 0))
-            continue;
-        if (!(first > 0))
+    for (size_t i = 0; i < p->table.count; i++)
+        if (r->caveats[i].runs > 0 && !points_have_value(p, i) && !points_lack_leader(p, i))
             return false;
-        least = fmin(least, own / first);
-        most = fmax(most, own / first);
-        count++;
-    }
-    return count > 1 && most < PROPORTION * least;
+    return true;
 }
 
 /* No messages at all means that those of a design do not count, as with Sentinel's election. */
 static bool adds_cost(const struct board_reading *r, const struct points *p)
 {
-    const bool is_unknown
-        = metric_traits_of(p->table.metric).subject == ABOUT_MESSAGES && span_of(p).least == 0;
-    return !is_unknown && differs(r, p) && !repeats_first(r->board, p);
-}
-
-/* With one outage in a run, its length is the first panel again. */
-static bool outages_repeat(const struct board_reading *r, const struct points *p)
-{
-    const struct board_panel *total = r->board->panels;
-    bool repeat
-        = r->board->panel_count > 0 && total->metric != NULL && total->metric->unit == UNIT_SECONDS;
-    for (size_t i = 0; repeat && i < p->table.count; i++)
-        repeat = total->cells[i].state == CELL_ABSENT
-                 || (points_have_value(p, i)
-                     && total->cells[i].value >= DIFFERENCE * p->table.rows[i].estimate);
-    return repeat && !repeats_first(r->board, p);
+    return span_of(p).least > 0 && differs(r, p);
 }
 
 /* The time of a round, if the last panel has the rounds and the time is the same in all; or 0. */
@@ -152,20 +123,6 @@ static bool election_differs(const struct board_reading *r, const struct points 
 
 /* ---- Adding ---------------------------------------------------------------------------------- */
 
-static unsigned count_metrics(const struct board *b)
-{
-    unsigned count = 0;
-    for (unsigned i = 0; i < b->panel_count; i++)
-        count += b->panels[i].metric != NULL;
-    return count;
-}
-
-/* Each problem of a strip takes the place of a panel. */
-static unsigned count_parts(const struct board *b)
-{
-    return b->panel_count + b->strip.problem_count;
-}
-
 static bool has_metric(const struct board *b, uint32_t metric)
 {
     for (unsigned i = 0; i < b->panel_count; i++)
@@ -178,8 +135,8 @@ static bool has_metric(const struct board *b, uint32_t metric)
 static bool add_if(const struct board_reading *r, uint32_t metric, panel_test *test)
 {
     struct points p;
-    const bool is_chosen = r->plan->metric_count == 0;
-    if (is_chosen && (has_metric(r->board, metric) || count_metrics(r->board) == PLOT_METRICS_MAX))
+    const bool is_repeated = r->plan->metric_count == 0 && has_metric(r->board, metric);
+    if (is_repeated || r->board->panel_count >= PLOT_METRICS_MAX)
         return true;
     const bool good = measure_read(r, metric, &p);
     if (good && test(r, &p))
@@ -197,7 +154,20 @@ static const char *outage_metric(const struct contenders *all)
     return facts_prefer_write_outage(all) ? "write_outage.total" : "downtime.total";
 }
 
-static bool add_first(const struct board_reading *r)
+static bool has_room(const struct board *b)
+{
+    return b->panel_count < USUAL_PANELS && !b->is_bare;
+}
+
+/* The verdict judges whole variants, so a part of one has no rate. */
+static bool shows_rates(const struct board_reading *r)
+{
+    const struct verdict *v = r->plan->runs->verdict;
+    return r->board->has_curves && !r->board->divides_variants && v != NULL && v->has_rates;
+}
+
+/* A shorter timeout buys a faster failover with more false ones, so a choice shows these two. */
+static bool add_main(const struct board_reading *r)
 {
     const struct contenders *all = r->plan->runs->contenders;
     bool good = true;
@@ -205,76 +175,79 @@ static bool add_first(const struct board_reading *r)
         good = add_if(r, r->plan->metrics[i], always);
     if (r->plan->metric_count > 0)
         return good;
-    if (all->study.kind != STUDY_OF_ELECTION)
+    if (shows_rates(r) && r->board->choice != UINT_MAX)
+        good = add_if(r, metric_of("failover_time.p50"), has_all_values);
+    if (good && r->board->panel_count == 0 && all->study.kind != STUDY_OF_ELECTION)
         good = add_if(r, metric_of(outage_metric(all)), has_outages);
-    panel_test *test = all->study.kind == STUDY_OF_ELECTION ? election_differs : differs;
-    for (unsigned i = 0; good && i < all->study.costs.count; i++)
-        good = add_if(r, metric_of(all->study.costs.texts[i]), test);
     return good;
 }
 
-/* The metrics of the objectives and of the overlay. */
-static bool add_wanted(const struct board_reading *r)
+/* The metrics of a study that is not about outages, up to `most` panels in all. */
+static bool add_costs(const struct board_reading *r, unsigned most)
 {
-    const struct objective_verdicts *objectives = r->plan->objectives;
-    const struct overlay *overlay = r->request->overlay;
+    const struct study *study = &r->plan->runs->contenders->study;
+    panel_test *test = study->kind == STUDY_OF_ELECTION ? election_differs : differs;
+    bool good = true;
+    for (unsigned i = 0; good && i < study->costs.count && r->board->panel_count < most; i++)
+        good = add_if(r, metric_of(study->costs.texts[i]), test);
+    return good;
+}
+
+/* The metric of the first objective; with `must_fail`, of the first one that a variant fails. */
+static bool add_objective(const struct board_reading *r, bool must_fail)
+{
+    const struct objective_verdicts *all = r->plan->objectives;
     bool good = true;
     for (uint32_t group = 0; group < r->plan->runs->groups->count; group++)
-        for (size_t i = 0; good && i < objectives[group].count; i++)
-            good = add_if(r, (uint32_t) (objectives[group].all[i].metric - metric_infos), always);
+        for (size_t i = 0; good && has_room(r->board) && i < all[group].count; i++)
+            if (!must_fail || all[group].all[i].result == OBJECTIVE_FAIL)
+                good = add_if(r, (uint32_t) (all[group].all[i].metric - metric_infos), always);
+    return good;
+}
+
+/* An unsafe row says so beside its bar, and then needs no second panel. Returns whether a problem
+ * decides. */
+static bool add_worst_problem(const struct board_reading *r)
+{
+    struct board *b = r->board;
+    for (const struct board_problem *p = r->problems; p < r->problems + r->problem_count; p++) {
+        if (p->is_minor)
+            continue;
+        if (has_room(b) && (b->has_curves || !p->is_unsafe))
+            b->panels[b->panel_count++] = p->panel;
+        return true;
+    }
+    return false;
+}
+
+/* Without a problem, the second panel has an objective or a cost. */
+static bool add_second(const struct board_reading *r)
+{
+    struct board *b = r->board;
+    const bool is_default = r->plan->metric_count == 0;
+    if (has_room(b) && shows_rates(r))
+        b->panels[b->panel_count++] = failures_rates(r, r->plan->runs->verdict);
+    if (is_default && !add_objective(r, true))
+        return false;
+    if (add_worst_problem(r) || !is_default)
+        return true;
+    if (!add_objective(r, false) || !add_costs(r, USUAL_PANELS))
+        return false;
+    if (!has_room(b) || factors_find(&r->plan->factors, "cluster.nodes") == NULL)
+        return true;
+    return add_if(r, metric_of("messages_per_reelection"), adds_cost);
+}
+
+static bool add_overlaid(const struct board_reading *r)
+{
+    const struct overlay *overlay = r->request->overlay;
+    bool good = true;
     for (unsigned i = 0; good && overlay != NULL && i < overlay->count; i++) {
         const char *name = overlay->points[i].cells[OVERLAY_METRIC].text;
         if (name != NULL && metric_of(name) != UINT32_MAX)
             good = add_if(r, metric_of(name), always);
     }
     return good;
-}
-
-/* The costs of a cluster that fails say little, unless the study is one of sizes. */
-static bool add_further(const struct board_reading *r, bool has_failures)
-{
-    const struct board *b = r->board;
-    const bool varies_size = factors_find(&r->plan->factors, "cluster.nodes") != NULL;
-    const char *const costs[]
-        = {"leader_changes", "messages_per_reelection", "messages_per_second"};
-    const size_t cost_count = has_failures && !varies_size ? 0 : sizeof costs / sizeof *costs;
-    bool good = count_parts(b) >= FILLED_PANELS
-                || add_if(r, metric_of("failover_time.mean"), outages_repeat);
-    const unsigned before = count_parts(b);
-    for (size_t i = 0; good && i < cost_count; i++)
-        if (count_parts(b) == before && before < FILLED_PANELS)
-            good = add_if(r, metric_of(costs[i]), adds_cost);
-    return good;
-}
-
-static bool has_objectives(const struct board_plan *plan)
-{
-    for (uint32_t group = 0; group < plan->runs->groups->count; group++)
-        if (plan->objectives[group].count > 0)
-            return true;
-    return false;
-}
-
-static bool add_panels(const struct board_reading *r, bool *is_safe)
-{
-    const struct board *b = r->board;
-    if (!add_first(r))
-        return false;
-    bool has_failures = false;
-    for (unsigned i = 0; i < board_cell_count(b); i++)
-        has_failures |= r->caveats[i].never_led > 0;
-    const unsigned before = b->panel_count;
-    *is_safe = failures_add(r);
-    has_failures |= count_parts(b) > before;
-    if (r->plan->metric_count > 0)
-        return true;
-    const bool is_grid = b->has_curves && b->facet_count > 1;
-    const bool is_large = is_grid || faults_have_blocks(r);
-    const bool is_complete = is_large || b->has_answer || has_objectives(r->plan)
-                             || r->plan->runs->contenders->study.kind != STUDY_OF_OUTAGES;
-    if (!add_wanted(r) || (!is_complete && !add_further(r, has_failures)))
-        return false;
-    return count_metrics(b) > 0 || add_if(r, metric_of("messages_per_second"), always);
 }
 
 /* Of all variants, also those that the plot leaves out. */
@@ -295,12 +268,10 @@ static void tell_objective(const struct board_reading *r, const char *objective)
     const unsigned failed = count_verdicts(r->plan, objective, OBJECTIVE_FAIL);
     const unsigned undecided = count_verdicts(r->plan, objective, OBJECTIVE_TOO_FEW_RUNS)
                                + count_verdicts(r->plan, objective, OBJECTIVE_NOT_TESTED);
-    chart_caution(r->chart,
-                  chart_words(r->chart, "The objective “%s” %s in %u of %s",
-                              caption_objective(&r->chart->arena, objective),
-                              failed > 0 ? "fails" : "is undecided",
-                              failed > 0 ? failed : undecided,
-                              phrase_counted(r->plan->runs->groups->count, "variant").text));
+    chart_note(r->chart, "The objective “%s” %s in %u of %s.",
+               caption_objective(&r->chart->arena, objective),
+               failed > 0 ? "fails" : "is undecided", failed > 0 ? failed : undecided,
+               phrase_counted(r->plan->runs->groups->count, "variant").text);
 }
 
 /* The marks do not suffice: an objective can lack a panel, and a variant a cell or a value. */
@@ -313,14 +284,14 @@ static void tell_unmet_objectives(const struct board_reading *r)
                 tell_objective(r, all[group].all[i].text);
 }
 
-bool panels_choose(const struct board_reading *r)
+bool panels_choose(struct board_reading *r)
 {
-    bool is_safe;
-    if (!add_panels(r, &is_safe))
+    const struct board *b = r->board;
+    if (!add_main(r) || !add_costs(r, 1))
         return false;
-    key_write(r->board, r->chart);
-    if (is_safe)
-        chart_note(r->chart, "No run had split brain.");
+    if (b->panel_count == 0 && !add_if(r, metric_of("messages_per_second"), always))
+        return false;
+    failures_count(r);
     tell_unmet_objectives(r);
-    return true;
+    return add_second(r) && (r->plan->metric_count > 0 || add_overlaid(r));
 }

@@ -3,9 +3,6 @@
 #include <math.h>
 #include <string.h>
 
-#define LEAST_TYPE 0.75 /* of the text of a share */
-#define PALEST 0.68     /* the white in the shade of the least share, which must still show */
-
 static struct type type_of(const char *colour, unsigned flags)
 {
     return (struct type){.colour = colour, .is_bold = (flags & TYPE_BOLD) != 0};
@@ -42,31 +39,30 @@ double pen_paragraph(const struct sheet *s, double x, double top, double room, c
     return sheet_put_paragraph(s, text, type_of(colour, flags), left, top, room);
 }
 
-static double remark_indent(const struct sheet *s, const char *title)
+void pen_text_at(const struct sheet *s, struct phrase place, const char *text, const char *colour,
+                 unsigned flags)
 {
-    return pen_width(s, title, TYPE_BOLD) + 0.7;
-}
-
-double pen_title(const struct sheet *s, double x, double top, double room, const char *title,
-                 const char *remark)
-{
-    const double indent = remark_indent(s, title);
-    const double height = pen_paragraph(s, x, top, room, title, COLOUR_INK, TYPE_BOLD);
-    if (height == 0 || indent + pen_width(s, remark, TYPE_LEFT) > room)
-        return height + pen_paragraph(s, x, top + height, room, remark, COLOUR_QUIET, TYPE_LEFT);
-    pen_text(s, x + indent, top + SHEET_LINE / 2, remark, COLOUR_QUIET, TYPE_LEFT);
-    return height;
+    if (s->out == NULL || *text == '\0')
+        return;
+    fputs("set label ", s->out);
+    sheet_quote(s, (struct line){text, strlen(text)});
+    fprintf(s->out, " at %s %s front\n", place.text,
+            sheet_type_words(s, type_of(colour, flags), side_of(flags)).text);
 }
 
 double pen_heading(const struct sheet *s, double x, double top, double room,
-                   const struct board_panel *p, const char *remark)
+                   const struct board_panel *p)
 {
-    const struct type small = {sheet_small(s), .colour = COLOUR_QUIET};
-    const bool is_beside = remark_indent(s, p->title) + pen_width(s, remark, TYPE_LEFT) <= room;
-    double y = top + pen_title(s, x, top, room, p->title, is_beside ? remark : "");
-    if (!s->is_short || p->metric == NULL) /* a problem's gloss also says what its share is of */
-        y += sheet_put_paragraph(s, p->gloss, small, x, y, room);
-    return y + sheet_put_paragraph(s, is_beside ? "" : remark, small, x, y, room) - top;
+    const double indent = pen_width(s, p->title, TYPE_BOLD) + 0.7;
+    const double height = pen_paragraph(s, x, top, room, p->title, COLOUR_INK, TYPE_BOLD);
+    const char *scale = p->is_logarithmic && p->kind == PANEL_METRIC ? "log scale" : "";
+    const bool has_both = *p->gloss != '\0' && *scale != '\0';
+    const struct phrase whole = phrase_format("%s%s%s", p->gloss, has_both ? ", " : "", scale);
+    const char *gloss = indent + pen_width(s, whole.text, TYPE_LEFT) <= room ? whole.text : scale;
+    if (indent + pen_width(s, gloss, TYPE_LEFT) > room)
+        return height + pen_paragraph(s, x, top + height, room, gloss, COLOUR_QUIET, TYPE_LEFT);
+    pen_text(s, x + indent, top + SHEET_LINE / 2, gloss, COLOUR_QUIET, TYPE_LEFT);
+    return fmax(height, *gloss != '\0' ? SHEET_LINE : 0);
 }
 
 double pen_space(const struct sheet *s, double height)
@@ -108,39 +104,63 @@ void pen_box(const struct sheet *s, struct area box, const char *colour)
                 colour);
 }
 
-void pen_share(const struct sheet *s, struct area box, const char *text, double share,
-               const char *colour)
+/* By its name, so that the user can change it at the top of an exported script. */
+struct phrase pen_colour(const char *colour)
 {
-    const struct shade shade = colour_mix(colour, PALEST * (1 - share));
-    const double fit = (box.right - box.left) / (pen_width(s, text, TYPE_LEFT) + 0.1);
-    const bool has_room = fit >= (s->cells ? 1 : LEAST_TYPE);
-    const struct type type
-        = {fmin(fit, 1), .colour = share > 0 ? colour_of_text_on(shade.text) : COLOUR_QUIET};
-    pen_box(s, box, share > 0 ? shade.text : COLOUR_NO_PROBLEM);
-    if (has_room || (s->cells && share > 0))
-        sheet_put_text(s, has_room ? text : "#", type, (box.left + box.right) / 2,
-                       (box.top + box.bottom) / 2, "center");
+    for (unsigned look = 0; look < COLOUR_SERIES; look++)
+        if (strcmp(colour, colour_of_look(look)) == 0)
+            return phrase_format("rgb colours[%u]", look + 1);
+    for (const struct colour *c = colours; c < colours + COLOUR_COUNT; c++)
+        if (strcmp(colour, c->fill) == 0)
+            return phrase_format("rgb %s_colour", c->name);
+    return phrase_format("rgb '%s'", colour);
 }
 
-void pen_point(const struct sheet *s, double x, double y, const char *style)
-{
-    if (s->out != NULL)
-        fprintf(s->out, "set label \"\" at %s point %s front\n", sheet_place(s, x, y).text, style);
-}
-
-void pen_marker(const struct sheet *s, double x, double y, const struct board_series *series,
-                double size, const char *colour)
+struct phrase pen_marker(const struct sheet *s, const struct board_series *series, double size)
 {
     static const struct {
         unsigned type;
         double size; /* so that all look equally large */
     } shapes[BOARD_SHAPES] = {{7, 1}, {5, 0.88}, {9, 1.2}, {13, 1.2}, {11, 1.2}, {15, 1.1}};
-    const size_t i = series->shape;
-    const unsigned type = s->cells ? series->letter + 1 : shapes[i].type;
-    pen_point(s, x, y,
-              phrase_format("pointtype %u pointsize %.2f * dot linecolor rgb '%s'", type,
-                            size * shapes[i].size, colour)
-                  .text);
+    return phrase_format("pointtype %u pointsize %.2f * dot",
+                         s->cells ? series->letter + 1 : shapes[series->shape].type,
+                         size * shapes[series->shape].size);
+}
+
+struct phrase pen_stroke(const char *colour, bool is_unsafe)
+{
+    return phrase_format("linetype 1 linewidth 1.8 dashtype %s linecolor %s",
+                         is_unsafe ? DASHES_UNSAFE : "solid", pen_colour(colour).text);
+}
+
+/* gnuplot reads a label as a format, and breaks it at each newline. */
+static void write_tick_label(const struct sheet *s, const char *text)
+{
+    fputs(*text == '\0' ? "\"\"" : "", s->out);
+    for (const char *joint = ""; *text != '\0'; joint = ".") {
+        const size_t length = strcspn(text, "%\n");
+        fputs(joint, s->out);
+        if (length > 0)
+            sheet_quote(s, (struct line){text, length});
+        else
+            fputs(*text == '%' ? "\"%%\"" : "\"\\n\"", s->out);
+        text += length > 0 ? length : 1;
+    }
+}
+
+void pen_ticks(const struct sheet *s, char name, const struct tick *ticks, unsigned count,
+               bool has_labels)
+{
+    if (count == 0) {
+        fprintf(s->out, "unset %ctics\n", name);
+        return;
+    }
+    fprintf(s->out, "set %ctics nomirror out scale %g textcolor rgb '" COLOUR_QUIET "' (", name,
+            name == 'x' ? 0.4 : 0);
+    for (unsigned i = 0; i < count; i++) {
+        write_tick_label(s, has_labels ? ticks[i].label.text : "");
+        fprintf(s->out, " %.12g%s", ticks[i].at, i + 1 < count ? ", " : ")\n");
+    }
 }
 
 static void write_range(FILE *out, char name, const struct ruler *r)

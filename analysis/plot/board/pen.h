@@ -6,9 +6,6 @@
 #include "analysis/plot/board/ruler.h"
 #include "analysis/plot/colours.h"
 
-#define PEN_TINT "#f7f3ee"
-#define PEN_PALE 0.84 /* for colour_mix() */
-
 struct area {
     double left, top, right, bottom;
 };
@@ -22,12 +19,12 @@ void pen_text(const struct sheet *s, double x, double y, const char *text, const
 /* Breaks the text into lines. Returns their height. */
 double pen_paragraph(const struct sheet *s, double x, double top, double room, const char *text,
                      const char *colour, unsigned flags);
-/* Writes a bold title, and the remark beside or below it. Each can be "". Returns their height. */
-double pen_title(const struct sheet *s, double x, double top, double room, const char *title,
-                 const char *remark);
-/* The same for a panel, with its gloss. */
+/* The same at a place in gnuplot's words, so that the text follows the data. */
+void pen_text_at(const struct sheet *s, struct phrase place, const char *text, const char *colour,
+                 unsigned flags);
+/* Writes the panel's title, and beside it as much of its gloss as has room. Returns the height. */
 double pen_heading(const struct sheet *s, double x, double top, double room,
-                   const struct board_panel *p, const char *remark);
+                   const struct board_panel *p);
 /* A height that holds no text; in a terminal, it has whole lines. */
 double pen_space(const struct sheet *s, double height);
 
@@ -35,15 +32,14 @@ double pen_space(const struct sheet *s, double height);
 void pen_line(const struct sheet *s, struct area ends, const char *style);
 void pen_rule(const struct sheet *s, struct area ends, const char *colour);
 void pen_box(const struct sheet *s, struct area box, const char *colour);
-/* A box that is darker for a larger share of the runs, from 0 to 1. Its text shrinks to fit; a
- * narrow box has only its shade. */
-void pen_share(const struct sheet *s, struct area box, const char *text, double share,
-               const char *colour);
-void pen_point(const struct sheet *s, double x, double y, const char *style);
-/* The symbol of a series; 1 is the usual size. */
-void pen_marker(const struct sheet *s, double x, double y, const struct board_series *series,
-                double size, const char *colour);
+/* gnuplot's words for a colour, and for the symbol and the line of a series. */
+struct phrase pen_colour(const char *colour);
+struct phrase pen_marker(const struct sheet *s, const struct board_series *series, double size);
+struct phrase pen_stroke(const char *colour, bool is_unsafe);
 
+/* Sets the ticks of the axis `name`. Without `has_labels`, they have only their marks. */
+void pen_ticks(const struct sheet *s, char name, const struct tick *ticks, unsigned count,
+               bool has_labels);
 /* Begins gnuplot's `plot` command for data within an area. Each layer begins with a comma. */
 void pen_begin_plot(const struct sheet *s, struct area area, const struct ruler *x,
                     const struct ruler *y);

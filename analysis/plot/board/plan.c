@@ -106,7 +106,7 @@ bool plan_choose_form(struct board_plan *plan, const struct plot_request *reques
                       struct failure *failure)
 {
     const bool is_wanted
-        = request->x != NULL || plan->answer != NULL || (key != NULL && describes_axes(request));
+        = request->x != NULL || plan->shows_timeouts || (key != NULL && describes_axes(request));
     if (!is_wanted) {
         key = longest_number(&plan->factors, request);
         if (key != NULL && !plan_assign(plan, request, key, failure))
@@ -245,23 +245,19 @@ static void drop_groups(struct plot_runs *runs, const bool *is_dropped)
 static void tell_fixed(struct chart *chart, const struct factors *f, const struct contenders *all)
 {
     unsigned unsafe = 0;
-    bool has_only_late_writes = false;
     if (factors_first(f, FACTOR_FIXED) == NULL)
         return;
     for (uint32_t i = 0; i < all->count; i++) {
         const struct problems *problems = &all->all[i].problems;
-        if (factors_show(f, i))
-            continue;
-        const bool has_two_writers = problems_have(problems, PROBLEM_SPLIT_BRAIN);
-        unsafe += has_two_writers || problems_have(problems, PROBLEM_LOST_WRITES);
-        has_only_late_writes |= has_two_writers && !problems_have_overlap(problems);
+        unsafe += !factors_show(f, i)
+                  && (problems_have(problems, PROBLEM_SPLIT_BRAIN)
+                      || problems_have(problems, PROBLEM_LOST_WRITES));
     }
-    chart->subtitle = chart_words(chart, "Only for %s; --variant selects other values.",
+    chart->omission = chart_words(chart, "Only for %s; --variant selects other values",
                                   factors_fixed_name(f, &chart->arena));
     if (unsafe > 0)
-        chart->subtitle = chart_words(chart, "%s Not shown: %s with split brain%s or lost writes.",
-                                      chart->subtitle, phrase_counted(unsafe, "variant").text,
-                                      has_only_late_writes ? ", " LATE_WRITES_LABEL : "");
+        chart->omission = chart_words(chart, "%s. Not shown: %s with split brain or lost writes",
+                                      chart->omission, phrase_counted(unsafe, "variant").text);
 }
 
 /* Only one factor, or the settings that the seeds draw, can give so many. */
@@ -271,8 +267,8 @@ static void drop_last_rows(struct plot_runs *runs, struct chart *chart)
     for (unsigned i = 0; i < runs->count; i++)
         if (runs->runs[i].series < ROWS_MAX)
             runs->runs[kept++] = runs->runs[i];
-    chart->subtitle
-        = chart_words(chart, "Only the first %u of %u rows; the others may have failures, too.",
+    chart->omission
+        = chart_words(chart, "Only the first %u of %u rows; the others may have failures, too",
                       ROWS_MAX, runs->series_count);
     runs->count = kept;
 }
@@ -337,7 +333,7 @@ void plan_group(struct board_plan *plan, struct chart *chart)
         continue;
     tell_fixed(chart, f, plan->runs->contenders);
     if (repeats != NULL) {
-        chart_caution(chart, "Variants with identical runs are drawn once");
+        chart_note(chart, "Variants with identical runs are drawn once.");
         drop_groups(runs, repeats);
     }
     runs_group_by_roles(runs, f, key);

@@ -16,8 +16,9 @@ struct board_plan {
     unsigned metric_count; /* 0: the data choose the panels */
     enum chart_log x_log, y_log;
     const struct objective_verdicts *objectives; /* by group */
-    const struct verdict *answer; /* it has chosen a timeout, which the board shows; or NULL */
-    bool has_guides;              /* for growth with n, n log n and n², whatever the metric */
+    const struct verdict *verdict; /* NULL: the user's own view, which gets no answer */
+    bool shows_timeouts;           /* the verdict has put them on the x axis */
+    bool has_guides;               /* for growth with n, n log n and n², whatever the metric */
 };
 
 /* Sets `factors`. `x` is the key of the x axis; NULL: the usual one. False: *failure says why. */

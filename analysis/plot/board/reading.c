@@ -5,12 +5,9 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/base/file_names.h"
 #include "analysis/compare/answer/verdict.h"
 #include "analysis/plot/board/layout.h"
-#include "analysis/plot/fairness.h"
 #include "analysis/plot/legend.h"
-#include "analysis/rate/words.h"
 #include "analysis/variants/short_names.h"
 #include "scenarios/language/text/ascii.h"
 #include "sim/observe/metric_traits.h"
@@ -18,7 +15,6 @@
 #define LABELLED_MAX 12u /* more values of x get round numbers instead */
 #define NEUTRAL_LOOK 3u  /* the first one that none of the three usual algorithms has */
 #define CURVE_SPAN 10.0  /* a linear axis would flatten the lower curves of a wider range */
-#define RIVALS_MAX 4u    /* more are only counted */
 #define SHADES_MAX 6u    /* more shades of one colour cannot be told apart */
 
 /* ---- Series and facets ----------------------------------------------------------------------- */
@@ -60,7 +56,7 @@ static void place_runs(struct board_reading *r)
                                   phrase_counted(without.runs, "run").text,
                                   caption_key(arena, plan->x.key),
                                   without.split_brain ? "; split brain occurred there" : ""));
-    r->board->omits_runs = without.runs > 0 || r->chart->subtitle != NULL;
+    r->board->omits_runs = without.runs > 0 || r->chart->omission != NULL;
     for (const struct caveats *c = caveats; c < caveats + board_cell_count(r->board); c++)
         r->board->divides_variants
             |= c->runs > 0 && c->runs < runs->groups->groups[c->run->group].runs;
@@ -81,8 +77,12 @@ static const char *colour_of_series(const struct board_reading *r, unsigned seri
     const struct factor *design = factors_find(&r->plan->factors, "algorithm");
     if (design != NULL && design->role != FACTOR_SERIES) /* each curve has several algorithms */
         return colour_of_look(NEUTRAL_LOOK + series);
-    /* Shades are harder to tell apart, so they serve only if other algorithms need the colours. */
-    if (shades == runs->series_count || shades > SHADES_MAX)
+    /* Shades are harder to tell apart. They serve for ordered values, and if other algorithms need
+     * the colours. */
+    const struct factor *own = factors_first(&r->plan->factors, FACTOR_SERIES);
+    const bool is_ordered
+        = shades > 2 && own != NULL && own->kind < VALUES_RANGES && own->count == shades;
+    if ((shades == runs->series_count && !is_ordered) || shades > SHADES_MAX)
         return colour_of_look(legend_look(runs, series));
     return chart_words(r->chart, "%s", legend_colour(runs, series).text);
 }
@@ -136,20 +136,9 @@ static void name_series(const struct board_reading *r)
     const bool is_alone = b->has_curves && b->series_count == 1 && has_free_names;
     b->series = arena_array(&chart->arena, b->series_count, sizeof *b->series);
     for (unsigned i = 0; i < b->series_count; i++)
-        b->series[i] = (struct board_series){is_alone ? "" : names[i], NULL, colour_of_series(r, i),
-                                             i, shape_of_series(r->plan->runs, i)};
-}
-
-/* Unequal timeouts explain most differences between rows, so they stand below the names. */
-static void name_timeouts(const struct board_reading *r)
-{
-    struct board *b = r->board;
-    const char *const *timeouts = b->has_curves ? NULL : fairness_timeouts(r->chart, r->plan->runs);
-    for (unsigned i = 0; timeouts != NULL && i < b->series_count; i++)
-        if (!board_shows(b, b->panels, 0, i))
-            return;
-    for (unsigned i = 0; timeouts != NULL && i < b->series_count; i++)
-        b->series[i].timeout = timeouts[i];
+        b->series[i] = (struct board_series){is_alone ? "" : names[i],
+                                             .colour = colour_of_series(r, i), .letter = i,
+                                             .shape = shape_of_series(r->plan->runs, i)};
 }
 
 /* A first word such as "eu" or "dc1" is the name of a place. */
@@ -182,7 +171,6 @@ static void name_facets(const struct board_reading *r)
         const char *name = names_own_or_given(r->chart, r->plan->runs,
                                               factors_level_name(f, FACTOR_PANEL, i, arena));
         b->facets[i].heading = keeps_case ? name : capitalised(arena, name);
-        b->facets[i].remark = "";
     }
     if (!has_designs || (b->has_curves && b->series_count > 1))
         return;
@@ -192,7 +180,7 @@ static void name_facets(const struct board_reading *r)
                 = colour_of_look(legend_look_of_run(r->plan->runs, r->caveats[i].run));
 }
 
-/* Instead of the subtitle, which counts whole variants, and which an empty title removes. */
+/* The setup counts only whole variants. */
 static void note_runs(const struct board_reading *r)
 {
     unsigned least = UINT_MAX, most = 0;
@@ -263,16 +251,13 @@ static void choose_scale(const struct board_reading *r, struct board_panel *p)
     struct extent e = ruler_extent(b, p, 0, b->facet_count), values = {0};
     for (unsigned at = 0; at < board_cell_count(b); at++)
         extent_add(&values, p->cells[at].value, NAN, NAN);
-    /* A few small dots need no logarithmic axis. Nor do a few small rows, which have numbers. */
-    unsigned small = 0;
-    for (unsigned at = 0; at < board_cell_count(b); at++)
-        small += SCALE_LOG_SPAN * p->cells[at].value < e.most;
-    e.least_finished = b->has_curves || 2 * small > values.count ? values.least_finished : 0;
+    e.least_finished = b->has_curves ? values.least_finished : 0; /* small rows have numbers */
     p->has_guides = has_guides(r, p);
     const bool is_steep = b->has_curves && values.most > CURVE_SPAN * values.least;
     const enum chart_log wish = wish_for(r, b->has_curves ? OVERLAY_Y : OVERLAY_X,
                                          (p->has_guides || is_steep) && e.least > 0);
     p->is_logarithmic = scale_choose_logarithmic(r->chart, &e, p->title, wish);
+    p->adds_split_brain = !b->has_curves && p == b->panels && p->fill != NULL && !p->is_logarithmic;
 }
 
 /* A fault that is shorter than the timeout deposes nobody. 0: the variants have no common one. */
@@ -315,10 +300,10 @@ static void make_x_axis(const struct board_reading *r)
     const struct board_plan *plan = r->plan;
     const struct extent e = axis_extent(&plan->x);
     const bool has_times
-        = plan->x.kind == VALUES_DURATIONS || (b->has_answer && plan->x.kind < VALUES_RANGES);
+        = plan->x.kind == VALUES_DURATIONS || (plan->shows_timeouts && plan->x.kind < VALUES_RANGES);
     bool shows_power = has_times && grows_by_factors(&plan->x);
     for (unsigned i = 0; i < b->panel_count; i++)
-        shows_power |= b->panels[i].is_logarithmic && e.least > 0;
+        shows_power |= b->panels[i].is_logarithmic && b->panels[i].metric != NULL && e.least > 0;
     b->x = axis_to_scale(&plan->x, r->chart, wish_for(r, OVERLAY_X, shows_power));
     if (b->x.kind == MARKS_VALUES && b->x_count > LABELLED_MAX)
         b->x.kind = MARKS_ROUND;
@@ -326,7 +311,6 @@ static void make_x_axis(const struct board_reading *r)
         b->x.label = "Number of nodes n";
     if (b->x.logarithmic)
         b->x.label = chart_words(r->chart, "%s, log\u00a0scale", b->x.label);
-    strip_widen_axis(b);
     b->timeout = timeout_on_x(plan) * b->x.factor;
 }
 
@@ -405,117 +389,18 @@ static bool apply_wishes(const struct board_reading *r)
     return good;
 }
 
-/* ---- The title ------------------------------------------------------------------------------- */
-
-/* "Bully, Lease": the curves, besides that of the choice, whose best point has this standing. */
-static const char *rivals_with(const struct board_reading *r, enum exclusion out)
-{
-    const struct board *b = r->board;
-    const struct outcome *outcome = &r->plan->answer->outcome;
-    const char *names = "";
-    unsigned count = 0;
-    for (unsigned curve = 0; curve < b->series_count * b->facet_count; curve++) {
-        unsigned best = UINT_MAX;
-        bool is_chosen = false;
-        for (unsigned at = curve * b->x_count; at < (curve + 1) * b->x_count; at++) {
-            if (r->caveats[at].runs == 0)
-                continue;
-            const uint32_t group = r->caveats[at].run->group;
-            best = outcome->standings[group].out < best ? outcome->standings[group].out : best;
-            is_chosen |= group == outcome->choice;
-        }
-        if (!is_chosen && best == out)
-            names = chart_words(r->chart, "%s%s%s", names, count++ > 0 ? ", " : "",
-                                b->series[curve / b->facet_count].name);
-    }
-    const bool are_counted = count > RIVALS_MAX || (count > 0 && b->facet_count > 1);
-    return are_counted ? chart_words(r->chart, "%s", phrase_counted(count, "curve").text) : names;
-}
-
-static const char *reason_for_choice(const struct board_reading *r)
-{
-    static const char *const verdicts[] = {[OUT_NOT] = "Worse",
-                                           [OUT_DESIGN] = "Not safe by design",
-                                           [OUT_UNSTABLE] = "Unstable",
-                                           [OUT_SHORT_TIMEOUT] = "Timeout too short",
-                                           [OUT_GOALS] = "Missed a goal",
-                                           [OUT_STAYS_DOWN] = "Stayed down",
-                                           [OUT_UNSAFE] = "Ruled out (unsafe at some timeout)"};
-    const struct verdict *v = r->plan->answer;
-    const struct rate_limit limit = v->checks.objectives[v->outcome.choice].rate_limit;
-    const char *text = "Shortest timeout that passes.";
-    if (v->has_rates && v->too_short != GROUP_NONE)
-        text = chart_words(r->chart, "Shortest timeout with fewer false failovers than %s.",
-                           rate_limit_words(limit).text);
-    for (unsigned out = 0; out < sizeof verdicts / sizeof *verdicts; out++) {
-        const char *rivals = verdicts[out] != NULL ? rivals_with(r, out) : "";
-        if (*rivals != '\0')
-            text = chart_words(r->chart, "%s %s: %s.", text, verdicts[out], rivals);
-    }
-    return text;
-}
-
-static void show_answer(const struct board_reading *r)
-{
-    const struct verdict *v = r->plan->answer;
-    const struct plot_runs *runs = r->plan->runs;
-    const uint32_t choice = v->outcome.choice;
-    if (choice == GROUP_NONE) {
-        chart_note(r->chart, "Circled: the choice under each condition that has one.");
-    } else {
-        r->chart->title
-            = chart_words(r->chart, "Recommended (circled): %s",
-                          names_own_or_given(r->chart, runs,
-                                             caption_variant(&r->chart->arena,
-                                                             runs->groups->groups[choice].name)));
-        if (r->request->title == NULL && r->chart->subtitle == NULL)
-            r->chart->subtitle = reason_for_choice(r);
-        else
-            chart_note(r->chart, "%s. %s", r->chart->title, reason_for_choice(r));
-    }
-    for (unsigned at = 0; at < board_cell_count(r->board); at++)
-        for (unsigned i = 0; r->caveats[at].runs > 0 && i < r->board->panel_count; i++)
-            r->board->panels[i].cells[at].is_chosen
-                = v->outcome.standings[r->caveats[at].run->group].has_star;
-}
-
-/* A key such as "Packet loss" within a sentence; "PreVote" keeps its case. */
-static const char *in_sentence(struct arena *arena, const char *words)
-{
-    const size_t rest = strspn(words + 1, "abcdefghijklmnopqrstuvwxyz-");
-    const bool is_plain = strchr(" ", words[1 + rest]) != NULL && !starts_with(words, "Raft");
-    return is_plain ? arena_format(arena, "%c%s", tolower((unsigned char) *words), words + 1)
-                    : words;
-}
-
-/* "Downtime and split brain by algorithm", for a scenario without a title. */
-static const char *title_from_panels(const struct board_reading *r)
-{
-    const struct board *b = r->board;
-    const struct factors *f = &r->plan->factors;
-    struct arena *arena = &r->chart->arena;
-    const char *title = b->panels->title, *joint = " by ";
-    const bool has_problem = b->strip.problem_count > 0 && b->strip.problems->counts_runs;
-    const char *second = has_problem ? b->strip.problems->name : NULL;
-    if (second == NULL && b->panel_count > 1)
-        second = b->panels[1].metric != NULL ? in_sentence(arena, b->panels[1].title)
-                                             : b->panels[1].problem;
-    if (second != NULL)
-        title = arena_format(arena, "%s and %s", title, second);
-    const char *design
-        = arena_format(arena, "%s ", caption_algorithm(arena, r->plan->runs->runs->algorithm));
-    for (unsigned i = 0; i < f->count; i++) {
-        const char *key = names_of_key(arena, r->plan->runs, f->all[i].key);
-        if (!r->plan->runs->several_algorithms
-            && starts_with(key, design)) /* the subtitle names it */
-            key += strlen(design);
-        title = arena_format(arena, "%s%s%s", title, joint, in_sentence(arena, key));
-        joint = i + 2 < f->count ? ", " : " and ";
-    }
-    return title;
-}
-
 /* ---- The whole ------------------------------------------------------------------------------- */
+
+static unsigned find_choice(const struct board_reading *r)
+{
+    const struct verdict *v = r->plan->verdict;
+    if (v == NULL || v->count < 2 || r->board->divides_variants)
+        return UINT_MAX;
+    for (unsigned at = 0; at < board_cell_count(r->board); at++)
+        if (r->caveats[at].runs > 0 && r->caveats[at].run->group == v->outcome.choice)
+            return at;
+    return UINT_MAX;
+}
 
 bool board_read(struct database *database, struct board_plan *plan,
                 const struct plot_request *request, struct chart *chart, struct failure *failure)
@@ -523,7 +408,6 @@ bool board_read(struct database *database, struct board_plan *plan,
     struct board *b = arena_array(&chart->arena, 1, sizeof *b);
     struct board_reading r = {database, plan, request, chart, failure, .board = b};
     b->has_curves = plan->x.count > 0;
-    b->has_answer = plan->answer != NULL;
     b->is_bare = request->metric_count > 0 && !request->has_usual_metric;
     if (b->has_curves && plan->x_log == LOG_YES && plan->x.kind >= VALUES_RANGES)
         return failure_set_user(failure,
@@ -540,22 +424,20 @@ bool board_read(struct database *database, struct board_plan *plan,
     if (!has_room(&r))
         return false;
     place_runs(&r);
-    if (b->has_curves && (r.verdict = runs_verdict(database, plan->runs, failure)) == NULL)
+    if (b->has_curves && runs_verdict(database, plan->runs, failure) == NULL)
         return false;
-    if (b->divides_variants || (request->title != NULL && *request->title == '\0'))
+    if (b->divides_variants)
         note_runs(&r);
+    b->choice = find_choice(&r);
     name_series(&r);
     name_facets(&r);
-    if (!faults_read(&r) || !faults_describe_blocks(&r) || !panels_choose(&r))
+    failures_find_hazards(&r);
+    if (!faults_describe_blocks(&r) || !panels_choose(&r))
         return false;
     if (plan->metric_count == 0 && is_empty(b))
         return chart_empty(chart, "no run has a headline metric");
-    if (file_name_is_yaml(runs_title(plan->runs, &chart->arena)))
-        chart->title = title_from_panels(&r);
-    if (b->has_answer)
-        show_answer(&r);
+    title_choose(&r);
     b->shows_untested = shows_untested(&r);
-    faults_split(&r);
     for (struct board_panel *p = b->panels; p < b->panels + b->panel_count; p++)
         if (p->metric != NULL)
             choose_scale(&r, p);
@@ -564,11 +446,10 @@ bool board_read(struct database *database, struct board_plan *plan,
     if (!apply_wishes(&r))
         return false;
     board_write_csv(&r);
-    name_timeouts(&r);
     struct chart_panel *panel = chart_panel(chart);
     panel->board = b;
     panel->height = 0;
     chart->script = "";
-    chart->wide = b->panel_count > 1 || b->facet_count > 1 || b->strip.row_count > 0;
+    chart->wide = true;
     return true;
 }

@@ -11,6 +11,12 @@ bool board_read(struct database *database, struct board_plan *plan,
 
 /* ---- Its parts ------------------------------------------------------------------------------- */
 
+struct board_problem {
+    struct board_panel panel; /* the share of each cell's runs that had it */
+    bool is_unsafe;
+    bool is_minor; /* it is rare and not unsafe, or a cell already says "no leader" */
+};
+
 struct board_reading {
     struct database *database;
     const struct board_plan *plan;
@@ -18,15 +24,15 @@ struct board_reading {
     struct chart *chart;
     struct failure *failure;
     struct board *board;
-    const uint32_t *places;        /* the cell of each of the plan's runs; or GROUP_NONE */
-    const struct scores **scores;  /* of each of these runs */
-    const struct caveats *caveats; /* of each cell */
-    const struct verdict *verdict; /* NULL for rows */
-    const struct causes *causes;   /* of the outages; see faults.c */
+    const uint32_t *places;         /* the cell of each of the plan's runs; or GROUP_NONE */
+    const struct scores **scores;   /* of each of these runs */
+    const struct caveats *caveats;  /* of each cell */
+    struct board_problem *problems; /* those that occurred, the worst first */
+    unsigned problem_count;
 };
 
 /* panels.c: chooses the panels, and notes what needs none. False with r->failure. */
-bool panels_choose(const struct board_reading *r);
+bool panels_choose(struct board_reading *r);
 
 /* measures.c: reads a metric. Call table_free() in any case. False with r->failure. */
 bool measure_read(const struct board_reading *r, uint32_t metric, struct points *p);
@@ -39,32 +45,21 @@ struct phrase measure_time(double seconds, bool is_bound, double longest);
 /* A text of ours in the system's words, which lives in the chart. */
 const char *board_words(struct chart *chart, const char *text);
 
-/* failures.c: gives curves their strip, and rows a panel for each failure that occurred.
- * The first panel must be there, if the board gets one for a metric. Returns whether split brain
- * was possible, but did not occur. */
-bool failures_add(const struct board_reading *r);
-/* A cell of such a panel: "3 of 40". */
-struct board_cell share_cell(struct chart *chart, unsigned hits, unsigned runs);
+/* failures.c: sets the board's hazards, and the names of the series that have any. */
+void failures_find_hazards(const struct board_reading *r);
+/* Sets r->problems, and counts them in the notes. The board's first panel must be there. */
+void failures_count(struct board_reading *r);
+/* The estimated rate of false failovers, for a verdict that has it. */
+struct board_panel failures_rates(const struct board_reading *r, const struct verdict *verdict);
 
-/* faults.c: sets r->causes. False with r->failure. */
-bool faults_read(struct board_reading *r);
-/* Says what happens in each block, if that is one failure of --each-fault.
+/* faults.c: names each block by what happens in it, if that is one failure of --each-fault.
  * False with r->failure. */
 bool faults_describe_blocks(const struct board_reading *r);
-/* Whether several faults differ in their downtime, so that each gets a block.
- * The first panel must be there. */
-bool faults_have_blocks(const struct board_reading *r);
-/* Adds these blocks if rows begin with the downtime, or a panel for the runs in which the only
- * fault began an outage. That moves the cells, so all panels must be there. */
-void faults_split(struct board_reading *r);
-/* measures.c: gives the cell its dots. */
-void measure_take_dots(const struct board_reading *r, const struct run_value *values, size_t all,
-                       struct board_cell *cell);
 
-/* csv.c: writes what the finished board draws into the chart's CSV. */
+/* title.c: gives the finished board its title, which states the choice if there is one. */
+void title_choose(const struct board_reading *r);
+
+/* csv.c: writes the values of the finished board into the chart's CSV. */
 void board_write_csv(const struct board_reading *r);
-
-/* key.c: explains the marks of the finished panels in the footer. */
-void key_write(const struct board *b, struct chart *chart);
 
 #endif

@@ -1,34 +1,25 @@
-/* Lays a board out as rows: the names at the left, and as many panels beside them as fit. Further
- * panels repeat the rows below. */
+/* Lays a board out as rows: the headings of the blocks and the names at the left, and as many
+ * panels beside them as fit. Further panels repeat the rows below. */
 #include <math.h>
 #include <string.h>
 
 #include "analysis/plot/board/layout.h"
 
 #define PANEL_GAP 1.5
-#define WORD_GAP 0.6
-#define AXIS_MIN 9.0
-#define SHARE_MIN 7.5    /* the width of a panel of shares */
-#define SHARE_USUAL 10.2 /* with this one, its gloss needs only two lines */
-#define BOX_MIN 4.0      /* the width of its cells */
+#define WORD_GAP 0.5
+#define AXIS_MIN 5.0
+#define AXIS_USUAL 17.0
 #define STEPS_MAX 5u
-#define AXIS_SPARE 10.0 /* the first axis is so much longer if the board chooses its width */
-#define NAME_SHARE 0.33 /* of the sheet; longer names get more lines */
-#define NAME_WIDTH 17.0
-#define USUAL_WIDTH 44.0 /* the least one that a board chooses, so that its heading has few lines */
+#define NAME_SHARE 0.3 /* of the sheet, for each of the two columns; longer names get more lines */
+#define NAME_WIDTH 15.0
+#define USUAL_WIDTH 44.0 /* the least one that a board chooses */
 #define FEW_ROWS 6u      /* so many get more room */
-#define MANY_ROWS 12u    /* more have their numbers at the top, too */
-#define CROWD 0.02       /* of the axis: nearer dots spread across their row */
+#define BLOCK_GAP 0.7
 
 struct column { /* of a panel */
     const struct board_panel *panel;
-    double before, after; /* the widths of the texts on both sides of its axis */
     double left, width;
-};
-
-struct row_axis {
-    const struct board_panel *panel;
-    struct area area;
+    double length; /* of its axis; the texts of the longest bars take the rest */
     struct ruler ruler;
 };
 
@@ -38,202 +29,200 @@ struct table_part { /* the panels that stand side by side */
     struct sheet measure; /* the same one, but it only measures */
     struct column columns[BOARD_PANELS_MAX];
     unsigned count;
-    double names;   /* their width */
-    double pitch;   /* of the rows */
-    unsigned rows;  /* of the whole board */
-    bool is_shaded; /* the names have different colours */
+    double headings, names; /* their widths, each with the gap after it */
+    double pitch;           /* of the rows */
 };
+
+/* ---- What a row shows ------------------------------------------------------------------------ */
+
+struct bar {
+    const struct board_cell *cell;
+    double end;           /* with the time of split brain */
+    double reach;         /* where the texts begin */
+    struct phrase hazard; /* in red, after the value */
+};
+
+/* Only the first panel shows what is unsafe. */
+static struct bar bar_of(const struct board *b, const struct board_panel *p, unsigned at)
+{
+    const struct board_hazard *hazard = &b->hazards[at];
+    struct bar bar = {&p->cells[at], .end = p->cells[at].value};
+    if (p->adds_split_brain && hazard->time > 0 && cell_has_value(bar.cell)) {
+        bar.end += hazard->time;
+        bar.hazard = phrase_format("+ %s %s", hazard->text, hazard->name);
+    } else if (p == b->panels && hazard->name != NULL) {
+        bar.hazard = phrase_format("%s", hazard->name);
+    }
+    bar.reach = fmax(bar.end, bar.cell->high);
+    return bar;
+}
+
+static unsigned type_of(const struct board_cell *cell)
+{
+    return cell->fails || cell->state == CELL_NO_LEADER ? TYPE_BOLD : TYPE_LEFT;
+}
+
+static double texts_width(const struct sheet *s, const struct bar *bar)
+{
+    const double hazard = pen_width(s, bar->hazard.text, TYPE_LEFT);
+    return WORD_GAP + pen_width(s, bar->cell->text, type_of(bar->cell))
+           + (hazard > 0 ? WORD_GAP + hazard : 0);
+}
 
 /* ---- Widths ---------------------------------------------------------------------------------- */
 
-static const char *heading_of(const struct board *b, unsigned facet)
+static struct table_part part_of(const struct board *b, const struct sheet *s)
 {
-    if (*b->facets[facet].heading == '\0' && b->series_heading != NULL)
-        return b->series_heading;
-    return b->facets[facet].heading;
-}
-
-static unsigned name_type(const struct board *b)
-{
-    return *heading_of(b, 0) == '\0' ? TYPE_BOLD : TYPE_LEFT;
-}
-
-static struct type timeout_type(const struct sheet *s)
-{
-    return (struct type){sheet_small(s), .colour = COLOUR_QUIET};
-}
-
-static double names_width(const struct board *b, const struct sheet *s)
-{
-    double width = 0;
-    for (const struct board_series *one = b->series; one < b->series + b->series_count; one++) {
-        width = fmax(width, pen_width(s, one->name, name_type(b)));
-        if (one->timeout != NULL)
-            width = fmax(width, sheet_text_width(s, one->timeout, timeout_type(s)) + 0.1);
+    struct table_part t = {b, s, .measure = *s};
+    const double most = fmin(NAME_SHARE * s->width, NAME_WIDTH);
+    t.measure.out = NULL;
+    for (unsigned i = 0; i < b->series_count; i++)
+        t.names = fmax(t.names, pen_width(s, b->series[i].name, TYPE_BOLD));
+    for (unsigned i = 0; i < b->facet_count; i++) {
+        const char *heading = b->facets[i].heading;
+        const double room = b->series_count > 1 ? 0.7 * most : most;
+        t.headings = fmax(t.headings, letters_wrap(heading, room, LINES_MAX, s->cells).width);
     }
-    return fmin(width, fmin(NAME_SHARE * s->width, NAME_WIDTH));
+    t.names = fmin(t.names, most) + WORD_GAP;
+    t.headings += t.headings > 0 ? 1 : 0;
+    return t;
 }
 
-/* With its least width. */
-static struct column column_of(const struct board *b, const struct sheet *s,
-                               const struct board_panel *p)
+static double least_width(const struct table_part *t, const struct board_panel *p)
 {
-    struct column c = {.panel = p};
-    for (const struct board_cell *cell = p->cells; cell < p->cells + board_cell_count(b); cell++) {
-        if (!cell_has_value(cell))
-            continue;
-        c.before = fmax(c.before, pen_width(s, cell->text, cell->fails ? TYPE_BOLD : 0) + WORD_GAP);
-        c.after = fmax(c.after, pen_width(s, cell->detail, TYPE_LEFT));
+    double texts = 0;
+    for (unsigned at = 0; at < board_cell_count(t->board); at++) {
+        const struct bar bar = bar_of(t->board, p, at);
+        texts = fmax(texts, texts_width(t->sheet, &bar));
     }
-    if (p->metric == NULL) {
-        const double heading = fmax(pen_width(s, p->title, TYPE_BOLD), SHARE_MIN);
-        c.before = fmax(c.before, BOX_MIN);
-        c.width = fmax(c.before + WORD_GAP + c.after, heading);
-        return c;
-    }
-    c.after = 1.6; /* the last number of the axis overhangs */
-    c.width = c.before + AXIS_MIN + c.after;
-    return c;
+    return AXIS_MIN + texts;
 }
 
 double rows_least_width(const struct board *b, const struct sheet *s)
 {
+    const struct table_part t = part_of(b, s);
     double widest = 0;
     for (unsigned i = 0; i < b->panel_count; i++)
-        widest = fmax(widest, column_of(b, s, &b->panels[i]).width);
-    return 2 * SHEET_EDGE + names_width(b, s) + 1 + widest;
+        widest = fmax(widest, least_width(&t, &b->panels[i]));
+    return 2 * SHEET_EDGE + t.headings + t.names + widest;
 }
 
 double rows_usual_width(const struct board *b)
 {
     const struct sheet s = {.width = NAME_WIDTH / NAME_SHARE};
-    double width = 2 * SHEET_EDGE + names_width(b, &s) + 1 - PANEL_GAP + AXIS_SPARE;
+    const struct table_part t = part_of(b, &s);
+    double width = 2 * SHEET_EDGE + t.headings + t.names + AXIS_USUAL - AXIS_MIN;
     for (unsigned i = 0; i < b->panel_count; i++)
-        width += fmax(column_of(b, &s, &b->panels[i]).width, SHARE_USUAL) + PANEL_GAP;
+        width += least_width(&t, &b->panels[i]) + (i > 0 ? PANEL_GAP + AXIS_MIN : 0);
     return fmax(width, USUAL_WIDTH);
 }
 
-static double x_of(const struct row_axis *a, double value)
+static double place_of(const struct column *c, double value)
 {
-    return a->area.left + ruler_place(&a->ruler, value) * (a->area.right - a->area.left);
+    return ruler_place(&c->ruler, ruler_clip(&c->ruler, value));
 }
 
-static bool have_room(const struct sheet *s, const struct row_axis *a)
+static bool ticks_have_room(const struct sheet *s, const struct column *c)
 {
-    const double gap = s->cells ? 2 * LETTERS_CELL : 0.8; /* rounding to cells can take one */
-    for (const struct tick *t = a->ruler.ticks + 1; t < a->ruler.ticks + a->ruler.count; t++) {
+    for (const struct tick *t = c->ruler.ticks + 1; t < c->ruler.ticks + c->ruler.count; t++) {
         const double texts = pen_width(s, t->label.text, 0) + pen_width(s, t[-1].label.text, 0);
-        if (x_of(a, t->at) - x_of(a, t[-1].at) < texts / 2 + gap)
+        if ((place_of(c, t->at) - place_of(c, t[-1].at)) * c->length < texts / 2 + 0.8)
             return false;
     }
     return true;
 }
 
-/* With as many ticks as have room. */
-static struct row_axis axis_of(const struct table_part *t, const struct column *c)
+/* The longest axis that leaves room for all texts, with as many ticks as fit. */
+static void choose_axis(const struct table_part *t, struct column *c)
 {
     const struct extent extent = ruler_extent(t->board, c->panel, 0, t->board->facet_count);
-    struct row_axis a
-        = {c->panel, .area = {.left = c->left + c->before, .right = c->left + c->width - c->after}};
     unsigned steps = STEPS_MAX;
-    do
-        a.ruler = ruler_make(c->panel, &extent, steps--);
-    while (steps >= 2 && !have_room(t->sheet, &a));
-    return a;
+    do {
+        c->ruler = ruler_make(c->panel, &extent, steps--);
+        c->length = c->width - 2; /* the last number overhangs */
+        for (unsigned at = 0; at < board_cell_count(t->board); at++) {
+            const struct bar bar = bar_of(t->board, c->panel, at);
+            if (cell_has_value(bar.cell) && place_of(c, bar.reach) > 0)
+                c->length = fmin(c->length,
+                                 (c->width - texts_width(t->sheet, &bar)) / place_of(c, bar.reach));
+        }
+    } while (steps >= 2 && !ticks_have_room(t->sheet, c));
+    if (!ticks_have_room(t->sheet, c)) {
+        c->ruler.ticks[1] = c->ruler.ticks[c->ruler.count - 1];
+        c->ruler.count = 2;
+    }
 }
 
-/* Takes the panels from panel `next` on that fit, and returns the first panel that remains. Ample
- * spare room first widens the shares. The axes get the rest, and the first one most. */
+/* Takes the panels from panel `next` on that fit, and returns the first panel that remains. The
+ * first one gets twice the spare room of each other one. */
 static unsigned fill_part(struct table_part *t, unsigned next)
 {
-    const double left = SHEET_EDGE + t->names + 1;
+    double left = SHEET_EDGE + t->headings + t->names;
     double spare = t->sheet->width - SHEET_EDGE - left + PANEL_GAP;
-    unsigned axes = 0;
     for (t->count = 0; next < t->board->panel_count; next++) {
-        const struct column c = column_of(t->board, t->sheet, &t->board->panels[next]);
+        const struct board_panel *p = &t->board->panels[next];
+        const struct column c = {p, .width = least_width(t, p)};
         if (t->count > 0 && c.width + PANEL_GAP > spare)
             break;
         t->columns[t->count++] = c;
         spare -= c.width + PANEL_GAP;
-        axes += c.panel->metric != NULL;
     }
     for (struct column *c = t->columns; c < t->columns + t->count; c++) {
-        const double more = fmax(fmin(SHARE_USUAL - c->width, spare - AXIS_MIN / 2), 0);
-        c->width += more;
-        spare -= more;
-    }
-    for (struct column *c = t->columns; c < t->columns + t->count; c++) {
-        if (c->panel->metric != NULL)
-            c->width += spare * (c == t->columns ? 3 : 2) / (2 * axes + 1);
-        c->left = c == t->columns ? left : c[-1].left + c[-1].width + PANEL_GAP;
+        c->width += fmax(spare, 0) * (c == t->columns ? 2 : 1) / (t->count + 1);
+        c->left = left;
+        left += c->width + PANEL_GAP;
+        choose_axis(t, c);
     }
     return next;
 }
 
 /* ---- Heights --------------------------------------------------------------------------------- */
 
-/* A further part that only counts problems repeats only the rows that had one. */
-static bool has_row(const struct table_part *t, unsigned facet, unsigned series)
-{
-    const bool is_further = t->columns->panel != t->board->panels;
-    for (const struct column *c = t->columns; c < t->columns + t->count; c++) {
-        const struct board_cell *cell = board_cell(t->board, c->panel, facet, series, 0);
-        const bool is_clean = c->panel->metric == NULL && cell_has_value(cell) && cell->value == 0;
-        if (board_shows(t->board, c->panel, facet, series) && !(is_further && is_clean))
-            return true;
-    }
-    return false;
-}
+struct row { /* all zero: before the first one */
+    unsigned facet, series, number;
+    unsigned at; /* see board_index() */
+    bool begins_block;
+    double block_top, top, bottom; /* from the top of the first block */
+};
 
-/* Returns the height of the heading. */
 static double write_block_heading(const struct table_part *t, const struct sheet *s, unsigned facet,
                                   double top)
 {
-    const bool is_further = t->columns->panel != t->board->panels;
-    const double text
-        = pen_title(s, SHEET_EDGE, top + pen_space(s, 0.35), s->width - 2 * SHEET_EDGE,
-                    heading_of(t->board, facet), is_further ? "" : t->board->facets[facet].remark);
-    return text > 0 ? text + pen_space(s, 0.45) : 0;
+    return pen_paragraph(s, SHEET_EDGE, top, t->headings - 0.9, t->board->facets[facet].heading,
+                         COLOUR_INK, TYPE_LEFT);
 }
 
-/* Returns the height of the name. Only in the first block, the timeout stands below it. */
-static double write_name(const struct table_part *t, const struct sheet *s, unsigned facet,
-                         const struct board_series *series, double top)
+static double write_name(const struct table_part *t, const struct sheet *s, const struct row *row,
+                         double top)
 {
-    const bool is_first = facet == 0 && t->columns->panel == t->board->panels;
-    const double name
-        = pen_paragraph(s, SHEET_EDGE, top, t->names, series->name,
-                        t->is_shaded ? series->colour : COLOUR_INK, name_type(t->board));
-    return name
-           + sheet_put_paragraph(s, is_first ? series->timeout : NULL, timeout_type(s), SHEET_EDGE,
-                                 top + name, t->names);
+    return pen_paragraph(s, SHEET_EDGE + t->headings, top, t->names - WORD_GAP,
+                         t->board->series[row->series].name, COLOUR_INK,
+                         row->at == t->board->choice ? TYPE_BOLD : TYPE_LEFT);
 }
 
-struct row { /* all zero: before the first one */
-    unsigned facet, series, number;
-    bool begins_block;
-    double top, bottom; /* from the top of the first block */
-};
+/* A heading can have more lines than its block has rows. */
+static double block_bottom(const struct table_part *t, const struct row *row)
+{
+    return fmax(row->bottom, row->block_top + write_block_heading(t, &t->measure, row->facet, 0));
+}
 
 /* Moves on to the next row. False: there is none. */
 static bool next_row(const struct table_part *t, struct row *row)
 {
     const struct board *b = t->board;
     const unsigned first = row->number == 0 ? 0 : row->facet * b->series_count + row->series + 1;
-    for (unsigned at = first; at < b->facet_count * b->series_count; at++) {
-        const unsigned facet = at / b->series_count, series = at % b->series_count;
-        if (!has_row(t, facet, series))
+    for (unsigned i = first; i < b->facet_count * b->series_count; i++) {
+        struct row next = {i / b->series_count, i % b->series_count, row->number + 1,
+                           .block_top = row->block_top, .top = row->bottom};
+        if (!board_shows(b, b->panels, next.facet, next.series))
             continue;
-        const bool begins_block = row->number == 0 || facet != row->facet;
-        double top = row->bottom;
-        if (begins_block)
-            top += write_block_heading(t, &t->measure, facet, 0)
-                   + (row->number > 0 ? pen_space(t->sheet, 0.4) : 0);
-        const double name = write_name(t, &t->measure, facet, &b->series[series], 0);
-        const double height
-            = fmax(t->pitch, name + pen_space(t->sheet, name > SHEET_LINE ? 0.6 : 0.2));
-        *row = (struct row){facet,        series, row->number + 1,
-                            begins_block, top,    .bottom = top + height};
+        next.at = board_index(b, next.facet, next.series, 0);
+        next.begins_block = row->number == 0 || next.facet != row->facet;
+        if (next.begins_block && row->number > 0)
+            next.block_top = next.top = block_bottom(t, row) + pen_space(t->sheet, BLOCK_GAP);
+        const double name = write_name(t, &t->measure, &next, 0);
+        next.bottom = next.top + fmax(t->pitch, name + pen_space(t->sheet, name > SHEET_LINE ? 0.5 : 0));
+        *row = next;
         return true;
     }
     return false;
@@ -251,202 +240,112 @@ static void write_names(const struct table_part *t, double top)
 {
     const struct sheet *s = t->sheet;
     for (struct row row = {0}; next_row(t, &row);) {
-        const struct board_series *series = &t->board->series[row.series];
-        const double heading
-            = row.begins_block ? write_block_heading(t, &t->measure, row.facet, 0) : 0;
-        const double y = top + row.top - heading;
-        if (heading > 0) {
-            pen_rule(s, (struct area){SHEET_EDGE, y, s->width - SHEET_EDGE, y}, COLOUR_FAINT);
-            (void) write_block_heading(t, s, row.facet, y);
-        }
-        const double height = write_name(t, &t->measure, row.facet, series, 0);
-        (void) write_name(t, s, row.facet, series, top + (row.top + row.bottom - height) / 2);
+        const double rule = top + row.top - BLOCK_GAP / 2;
+        if (row.begins_block)
+            (void) write_block_heading(t, s, row.facet, top + row.top + (t->pitch - SHEET_LINE) / 2);
+        if (row.begins_block && row.number > 1)
+            pen_rule(s, (struct area){SHEET_EDGE, rule, s->width - SHEET_EDGE, rule}, COLOUR_GRID);
+        const double height = write_name(t, &t->measure, &row, 0);
+        (void) write_name(t, s, &row, top + (row.top + row.bottom - height) / 2);
     }
 }
 
-static double half_height(const struct table_part *t)
+/* In a terminal, gnuplot would round data to other lines than texts, so a bar is a text. */
+static void write_letters(const struct table_part *t, const struct column *c, struct bar bar,
+                          double y)
 {
-    return fmin(0.32 * t->pitch, 0.9);
+    const double cells = c->length / LETTERS_CELL;
+    char letters[256] = "";
+    const bool has_value = cell_has_value(bar.cell);
+    for (unsigned i = 0; has_value && i + 0.5 < cells * place_of(c, bar.end) && i < 255; i++)
+        letters[i] = i + 0.5 < cells * place_of(c, bar.cell->value) ? '=' : '#';
+    const struct phrase texts = phrase_format("%s %s", bar.cell->text, bar.hazard.text);
+    const double length = (double) (strlen(letters) + (*letters != '\0')) * LETTERS_CELL;
+    pen_text(t->sheet, c->left, y, letters, COLOUR_INK, TYPE_LEFT);
+    pen_text(t->sheet, c->left + length, y, texts.text, COLOUR_INK, TYPE_LEFT);
 }
 
-/* A cell for the share of each row's runs. */
-static void write_shares(const struct table_part *t, const struct column *c, double top)
+/* The texts of a row, and its marks that are no data. */
+static void write_texts(const struct table_part *t, const struct column *c, const struct row *row)
 {
     const struct sheet *s = t->sheet;
-    const double right = c->left + c->before, half = fmin(t->pitch / 2 - 0.07, 0.8);
-    for (struct row row = {0}; next_row(t, &row);) {
-        const struct board_cell *cell = board_cell(t->board, c->panel, row.facet, row.series, 0);
-        const double y = top + middle_of(t, &row);
-        if (cell_has_value(cell))
-            pen_share(s, (struct area){c->left, y - half, right, y + half}, cell->text, cell->value,
-                      c->panel->fill);
-        else
-            pen_text(s, c->left, y, cell->text, COLOUR_QUIET, TYPE_LEFT);
-        pen_text(s, right + WORD_GAP, y, cell->detail, COLOUR_INK, TYPE_LEFT);
+    const struct bar bar = bar_of(t->board, c->panel, row->at);
+    const struct board_cell *cell = bar.cell;
+    const double x = cell_has_value(cell) ? ruler_clip(&c->ruler, bar.reach) : c->ruler.from;
+    const double y = middle_of(t, row);
+    const double offsets[]
+        = {WORD_GAP, 2 * WORD_GAP + pen_width(s, cell->text, type_of(cell)) - 0.15};
+    struct phrase places[2];
+    for (unsigned i = 0; i < 2; i++)
+        places[i] = phrase_format("%.9g, %.2f offset screen %.4f, 0", x, y, offsets[i] / s->width);
+    pen_text_at(s, places[0], cell->text, cell->state == CELL_EMPTY ? COLOUR_QUIET : COLOUR_INK,
+                type_of(cell));
+    pen_text_at(s, places[1], bar.hazard.text, colours[COLOUR_SPLIT_BRAIN].fill, TYPE_LEFT);
+    if (cell_has_value(cell) && ruler_holds(&c->ruler, cell->limit))
+        fprintf(s->out, "set arrow from %.9g, %.2f to %.9g, %.2f nohead back %s\n", cell->limit,
+                row->top, cell->limit, row->bottom, cell->limit_style);
+    for (size_t i = 0; i < c->panel->overlay_count; i++) {
+        const struct board_point *p = &c->panel->overlay[i];
+        if (p->y == row->number && ruler_holds(&c->ruler, p->x))
+            fprintf(s->out, "set label \"\" at %.9g, %.2f point %s front\n", p->x, y, p->style);
     }
 }
 
-static void write_whisker(const struct sheet *s, double left, double right, double y)
-{
-    fprintf(s->out,
-            "set arrow from %s to %s heads size screen %.5f, 90 front linewidth 1.1 "
-            "linecolor rgb '" COLOUR_INK "'\n",
-            sheet_place(s, left, y).text, sheet_place(s, right, y).text, 0.25 / s->width);
-}
-
-/* The texts of a row, and the marks that are no data. */
-static void write_row(const struct table_part *t, const struct row_axis *a, const struct row *row)
-{
-    const struct sheet *s = t->sheet;
-    const struct board_cell *cell = board_cell(t->board, a->panel, row->facet, row->series, 0);
-    const double left = a->area.left, y = a->area.top + middle_of(t, row), half = half_height(t);
-    const double top = a->area.top + row->top, bottom = a->area.top + row->bottom;
-    pen_text(s, left - WORD_GAP, y, cell->text, cell->fails ? COLOUR_ALARM : COLOUR_INK,
-             TYPE_RIGHT | (cell->fails ? TYPE_BOLD : 0));
-    for (const struct tick *tick = a->ruler.ticks; tick < a->ruler.ticks + a->ruler.count; tick++)
-        pen_rule(s, (struct area){x_of(a, tick->at), top, x_of(a, tick->at), bottom}, COLOUR_GRID);
-    if (a->ruler.from == 0 && cell->value > 0)
-        pen_box(
-            s, (struct area){left, y - half, x_of(a, ruler_clip(&a->ruler, cell->value)), y + half},
-            colour_mix(board_colour(t->board, row->facet, row->series), PEN_PALE).text);
-    if (cell->high > cell->low && !s->cells)
-        write_whisker(s, x_of(a, ruler_clip(&a->ruler, cell->low)),
-                      x_of(a, ruler_clip(&a->ruler, cell->high)), y);
-    if (ruler_holds(&a->ruler, cell->limit))
-        pen_line(s, (struct area){x_of(a, cell->limit), top, x_of(a, cell->limit), bottom},
-                 cell->limit_style);
-    for (size_t i = 0; i < a->panel->overlay_count; i++) {
-        const struct board_point *p = &a->panel->overlay[i];
-        if (p->y == row->number && ruler_holds(&a->ruler, p->x))
-            pen_point(s, x_of(a, p->x), y, p->style);
-    }
-}
-
-/* From -0.5 to 0.5. A dot stays in the middle of its row unless it has neighbours. */
-static double spread_of(const struct ruler *r, const struct board_cell *cell, unsigned dot)
-{
-    const double own = ruler_place(r, cell->dots[dot].value);
-    const unsigned enough = 12;
-    unsigned near = 0;
-    for (unsigned i = dot > enough ? dot - enough : 0; i <= dot + enough && i < cell->dot_count;
-         i++)
-        near += i != dot && fabs(ruler_place(r, cell->dots[i].value) - own) < CROWD;
-    return (fmod(0.618034 * dot, 1) - 0.5) * pow(fmin((double) near / enough, 1), 0.6);
-}
-
-static void write_letter(const struct table_part *t, const struct row_axis *a,
-                         const struct row *row, double value, const char *letter)
-{
-    if (ruler_holds(&a->ruler, value))
-        pen_text(t->sheet, x_of(a, value), a->area.top + middle_of(t, row), letter, COLOUR_INK,
-                 TYPE_LEFT);
-}
-
-/* In a terminal, gnuplot would round data to other lines than texts. */
-static void write_letters(const struct table_part *t, const struct row_axis *a)
-{
-    for (struct row row = {0}; next_row(t, &row);) {
-        const struct board_cell *cell = board_cell(t->board, a->panel, row.facet, row.series, 0);
-        if (!cell_has_value(cell))
-            continue;
-        for (unsigned i = 0; i < cell->dot_count; i++)
-            write_letter(t, a, &row, cell->dots[i].value, cell->dots[i].is_hollow ? "!" : ".");
-        if (cell->high > cell->low) {
-            write_letter(t, a, &row, cell->low, "[");
-            write_letter(t, a, &row, cell->high, "]");
-        }
-        write_letter(t, a, &row, cell->value, "|");
-    }
-}
-
-static void write_dots(const struct table_part *t, const struct row_axis *a)
-{
-    for (struct row row = {0}; next_row(t, &row);) {
-        const struct board_cell *cell = board_cell(t->board, a->panel, row.facet, row.series, 0);
-        const bool is_alone = cell->dot_count == 1;
-        for (unsigned i = 0; i < cell->dot_count; i++) {
-            const bool is_hollow = cell->dots[i].is_hollow;
-            const double size = is_hollow ? 0.52 : 0.38;
-            fprintf(t->sheet->out, "%.9g %.2f %.2f 0x%s%s %d\n", cell->dots[i].value,
-                    middle_of(t, &row) + 1.7 * half_height(t) * spread_of(&a->ruler, cell, i),
-                    is_alone ? 0.8 : size, is_alone || is_hollow ? "00" : "70",
-                    board_colour(t->board, row.facet, row.series) + 1, is_hollow ? 6 : 7);
-        }
-    }
-}
-
-static void write_data(const struct table_part *t, const struct row_axis *a)
+/* Returns whether any row has a value. */
+static bool write_data(const struct table_part *t, const struct column *c)
 {
     FILE *out = t->sheet->out;
-    const double half = half_height(t);
-    fprintf(out, "# %s: value, place, size, colour, shape\n$dots << END_OF_DATA\n",
-            a->panel->metric->name);
-    write_dots(t, a);
-    fputs("END_OF_DATA\n$means << END_OF_DATA\n", out);
+    bool has_values = false;
+    fprintf(out, "# %s: value, low, high, with split brain, place, colour\n$rows << END_OF_DATA\n",
+            c->panel->name);
     for (struct row row = {0}; next_row(t, &row);) {
-        const struct board_cell *cell = board_cell(t->board, a->panel, row.facet, row.series, 0);
-        if (cell_has_value(cell))
-            fprintf(out, "%.9g %.2f\n", cell->value, middle_of(t, &row));
+        const struct bar bar = bar_of(t->board, c->panel, row.at);
+        const char *own = board_colour(t->board, row.facet, row.series);
+        if (!cell_has_value(bar.cell))
+            continue;
+        has_values = true;
+        fprintf(out, "%.9g %.9g %.9g %.9g %.2f 0x%s\n", bar.cell->value, bar.cell->low,
+                bar.cell->high, bar.end, middle_of(t, &row),
+                (c->panel->fill != NULL ? c->panel->fill : own) + 1);
     }
     fputs("END_OF_DATA\n", out);
-    pen_begin_plot(t->sheet, a->area, &a->ruler,
-                   &(struct ruler){.from = a->area.bottom - a->area.top});
-    fprintf(out,
-            ", $dots using 1:2:($3 * dot):5:4 with points pointtype variable pointsize variable "
-            "linewidth 0.6 linecolor rgb variable, \\\n"
-            "    $means using 1:($2 - %.2f):(0):(%.2f) with vectors nohead linewidth 1.6 "
-            "dashtype solid "
-            "linecolor rgb '" COLOUR_INK "'",
-            half + 0.08, 2 * half + 0.16);
-    pen_end_plot(t->sheet);
+    return has_values;
 }
 
-static void write_metric(const struct table_part *t, const struct column *c, double top,
-                         double bottom)
+/* An axis that does not begin at 0 has points instead of bars. */
+static void write_panel(const struct table_part *t, const struct column *c, double top,
+                        double height)
 {
-    const struct board *b = t->board;
     const struct sheet *s = t->sheet;
-    const struct extent extent = ruler_extent(b, c->panel, 0, b->facet_count);
-    struct row_axis a = axis_of(t, c);
-    a.area.top = top;
-    a.area.bottom = bottom;
-    const unsigned every = have_room(s, &a) ? 1 : a.ruler.count - 1; /* else only the ends */
-    for (unsigned i = 0; extent.count > 0 && i < a.ruler.count; i += every) {
-        const struct tick *tick = &a.ruler.ticks[i];
-        const double x = x_of(&a, tick->at), y = pen_space(s, 0.3) + SHEET_LINE / 2;
-        pen_text(s, x, bottom + y, tick->label.text, COLOUR_QUIET, TYPE_CENTRE);
-        if (t->rows > MANY_ROWS)
-            pen_text(s, x, top - y, tick->label.text, COLOUR_QUIET, TYPE_CENTRE);
-    }
-    for (struct row row = {0}; next_row(t, &row);) {
-        const struct board_cell *cell = board_cell(b, c->panel, row.facet, row.series, 0);
-        const bool is_alarm = cell->state == CELL_NO_LEADER && c->panel == b->panels;
-        if (cell_has_value(cell))
-            write_row(t, &a, &row);
+    const double half = fmin(0.36 * t->pitch, 0.95);
+    for (struct row row = {0}; next_row(t, &row);)
+        if (s->cells)
+            write_letters(t, c, bar_of(t->board, c->panel, row.at), top + middle_of(t, &row));
         else
-            pen_text(s, c->left, top + middle_of(t, &row), cell->text,
-                     is_alarm ? COLOUR_ALARM : COLOUR_QUIET, is_alarm ? TYPE_BOLD : TYPE_LEFT);
-    }
+            write_texts(t, c, &row);
     if (s->cells)
-        write_letters(t, &a);
-    else
-        write_data(t, &a);
-}
-
-/* Whether the heading of the names has room above them, beside the headings of the panels. */
-static bool has_corner(const struct table_part *t)
-{
-    const char *heading = t->board->series_heading;
-    return t->board->facet_count > 1 && heading != NULL
-           && pen_width(t->sheet, heading, TYPE_LEFT) <= t->names;
-}
-
-static unsigned count_rows(const struct board *b, const struct board_panel *p)
-{
-    unsigned count = 0;
-    for (unsigned i = 0; i < board_cell_count(b); i++)
-        count += p->cells[i].state != CELL_ABSENT;
-    return count;
+        return;
+    const bool has_values = write_data(t, c);
+    pen_ticks(s, 'x', c->ruler.ticks, has_values ? c->ruler.count : 0, true);
+    fputs("unset ytics; unset grid\n", s->out);
+    pen_begin_plot(s, (struct area){c->left, top, c->left + c->length, top + height}, &c->ruler,
+                   &(struct ruler){.from = height});
+    if (has_values && c->ruler.from == 0)
+        fprintf(s->out,
+                ", \\\n    $rows using 1:5:(0):1:($5 - %.2f):($5 + %.2f):6 with boxxyerror "
+                "fillstyle solid noborder fillcolor rgb variable, \\\n"
+                "    $rows using 1:5:1:4:($5 - %.2f):($5 + %.2f) with boxxyerror "
+                "fillstyle solid noborder fillcolor rgb split_colour",
+                half, half, half, half);
+    else if (has_values)
+        fputs(", \\\n    $rows using 1:5:6 with points pointtype 7 pointsize dot linecolor rgb "
+              "variable",
+              s->out);
+    if (has_values)
+        fputs(", \\\n    $rows using 2:5:($3 - $2):(0) with vectors nohead linetype 1 linewidth 1.2 "
+              "linecolor rgb black",
+              s->out);
+    pen_end_plot(s);
 }
 
 static double write_part(const struct table_part *t, double top)
@@ -456,46 +355,30 @@ static double write_part(const struct table_part *t, double top)
     struct row last = {0};
     while (next_row(t, &last))
         continue;
-    for (const struct column *c = t->columns; c < t->columns + t->count; c++) {
-        const char *remark = c->panel->is_logarithmic ? "log scale" : "";
-        if (c == t->columns && c->panel->metric == NULL
-            && last.number < count_rows(t->board, c->panel))
-            remark = "0 for the others";
-        const bool has_numbers = t->rows > MANY_ROWS && c->panel->metric != NULL;
-        headings = fmax(headings, pen_heading(s, c->left, top, c->width, c->panel, remark)
-                                      + (has_numbers ? pen_space(s, 0.2) + SHEET_LINE : 0));
-    }
-    if (has_corner(t))
-        pen_text(s, SHEET_EDGE, top + headings - SHEET_LINE / 2, t->board->series_heading,
-                 COLOUR_QUIET, TYPE_LEFT);
+    for (const struct column *c = t->columns; c < t->columns + t->count; c++)
+        headings = fmax(headings, pen_heading(s, c->left, top, c->width, c->panel));
+    headings = fmax(headings, pen_paragraph(s, SHEET_EDGE, top, t->headings + t->names - WORD_GAP,
+                                            t->board->series_heading, COLOUR_QUIET, TYPE_LEFT));
     top += headings + pen_space(s, 0.4);
-    const double bottom = top + last.bottom, numbers = pen_space(s, 0.3) + SHEET_LINE;
+    const double height = block_bottom(t, &last) + pen_space(s, 0.3);
+    const double bottom = top + height + (s->cells ? 0 : 1.8);
     if (s->out != NULL)
         write_names(t, top);
     for (const struct column *c = t->columns; c < t->columns + t->count; c++) {
-        if (c->panel->metric == NULL) {
-            write_shares(t, c, top);
-            continue;
-        }
         if (s->out != NULL)
-            write_metric(t, c, top, bottom);
-        label = fmax(label, pen_paragraph(s, c->left + c->width / 2, bottom + numbers, c->width,
-                                          t->board->x.label, COLOUR_QUIET, TYPE_CENTRE));
+            write_panel(t, c, top, height);
+        if (c->panel->kind == PANEL_METRIC)
+            label = fmax(label, pen_paragraph(s, c->left + c->width / 2, bottom, c->width,
+                                              t->board->x.label, COLOUR_INK, TYPE_CENTRE));
     }
-    return bottom + numbers + label;
+    return bottom + label;
 }
 
 double rows_write(const struct board *b, const struct sheet *s, double top, double stretch)
 {
-    struct table_part t = {b, s, *s, .names = names_width(b, s), .rows = count_rows(b, b->panels)};
-    t.measure.out = NULL;
-    for (unsigned i = 0; i < b->series_count; i++)
-        t.is_shaded |= strcmp(b->series[i].colour, b->series->colour) != 0;
-    const double air = t.rows <= FEW_ROWS ? 1.1 : 0.3;
+    struct table_part t = part_of(b, s);
+    const double air = board_cell_count(b) <= FEW_ROWS ? 1.7 : 0.3;
     t.pitch = SHEET_LINE + (s->cells ? 0 : stretch * air);
-    if (b->facet_count > 1 && !has_corner(&t))
-        top += pen_paragraph(s, SHEET_EDGE, top, s->width - 2 * SHEET_EDGE, b->series_heading,
-                             COLOUR_QUIET, TYPE_LEFT);
     for (unsigned next = 0; next < b->panel_count;) {
         top += next > 0 ? pen_space(s, 1) : 0;
         next = fill_part(&t, next);

@@ -5,13 +5,16 @@
 #define SLACK 1e-9     /* for the rounding of a value that lies on a tick */
 #define END_FACTOR 2.5 /* the ends of a logarithmic scale lie at most so far from the data */
 #define END_ROOM 0.6   /* of a step, between the tick at an end and the next one */
+#define RATE_ZERO_GAP 30.0
 
-static void add_cell(struct extent *e, const struct board_cell *cell)
+static void add_cell(struct extent *e, const struct board *b, const struct board_panel *p,
+                     unsigned at)
 {
+    const struct board_cell *cell = &p->cells[at];
     extent_add(e, cell->limit, NAN, NAN);
     extent_add(e, cell->value, NAN, cell->high);
-    for (unsigned i = 0; i < cell->dot_count; i++)
-        extent_add(e, cell->dots[i].value, NAN, NAN);
+    if (p->adds_split_brain && b->hazards[at].time > 0)
+        extent_add(e, cell->value + b->hazards[at].time, NAN, NAN);
 }
 
 struct extent ruler_extent(const struct board *b, const struct board_panel *p, unsigned first,
@@ -21,7 +24,7 @@ struct extent ruler_extent(const struct board *b, const struct board_panel *p, u
     for (unsigned facet = first; facet < first + count && facet < b->facet_count; facet++)
         for (unsigned series = 0; series < b->series_count; series++)
             for (unsigned x = 0; x < b->x_count; x++)
-                add_cell(&e, board_cell(b, p, facet, series, x));
+                add_cell(&e, b, p, board_index(b, facet, series, x));
     for (unsigned i = 0; i < p->overlay_count; i++)
         extent_add(&e, b->has_curves ? p->overlay[i].y : p->overlay[i].x, NAN, NAN);
     for (unsigned x = 0; p->has_guides && x < b->x_count; x++)
@@ -174,8 +177,28 @@ struct ruler ruler_around(enum metric_unit unit, bool is_logarithmic, const stru
     return linear(unit, 0, high > 0 ? high : 1, steps);
 }
 
+/* False failovers a day. The first tick stands for 0, well below the least rate and the limit. */
+static struct ruler of_rates(const struct extent *e)
+{
+    static const struct tick periods[] = {{1 / 365.0, {"1 a year"}},
+                                          {1 / 30.0, {"1 a month"}},
+                                          {1, {"1 a day"}},
+                                          {24, {"1 an hour"}},
+                                          {1440, {"1 a minute"}}};
+    const double least = fmin(e->least_positive, 1 / 30.0);
+    const double zero = least / RATE_ZERO_GAP;
+    struct ruler r = {zero / 4, 3 * fmax(e->most, 1), .is_logarithmic = true};
+    r.ticks[r.count++] = (struct tick){zero, {"none seen"}};
+    for (size_t i = 0; i < sizeof periods / sizeof *periods; i++)
+        if (periods[i].at >= least && periods[i].at <= r.to)
+            r.ticks[r.count++] = periods[i];
+    return r;
+}
+
 struct ruler ruler_make(const struct board_panel *p, const struct extent *e, unsigned steps)
 {
+    if (p->kind != PANEL_METRIC)
+        return p->kind == PANEL_RATE ? of_rates(e) : linear(UNIT_RATIO, 0, 1, 2);
     const enum metric_unit unit = p->metric->unit;
     steps = steps < 2 ? 2 : steps;
     if (p->range.to > 0)
@@ -201,6 +224,13 @@ bool ruler_holds(const struct ruler *r, double value)
 {
     const double place = ruler_place(r, value);
     return place > -1e-6 && place < 1 + 1e-6;
+}
+
+double ruler_value(const struct ruler *r, double place)
+{
+    if (r->is_logarithmic)
+        return r->from * pow(r->to / r->from, place);
+    return r->from + place * (r->to - r->from);
 }
 
 double ruler_clip(const struct ruler *r, double value)

@@ -14,20 +14,6 @@ struct stored_fault {
 struct selection select_faults(struct database *d, int64_t run, struct stored_fault *row,
                                struct failure *failure);
 
-#define ENTRY_NONE (-1)    /* no fault is behind it */
-#define ENTRY_OTHER (-2)   /* a hiccup, a random fault, or a step */
-#define ENTRY_UNKNOWN (-3) /* an earlier release did not store it */
-
-struct stored_downtime {
-    int64_t run;
-    int64_t entry; /* its index in `faults:`, or one of the values above */
-    double length;
-    bool open;
-};
-/* The sum of the outages after the start, for each run and each entry behind them. */
-struct selection select_downtimes(struct database *d, struct stored_downtime *row,
-                                  struct failure *failure);
-
 struct stored_leadership {
     const char *node;
     int64_t term;

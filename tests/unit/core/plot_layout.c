@@ -91,17 +91,6 @@ Test(plot_layout, a_text_breaks_at_spaces_and_never_inside_a_character)
               && lines.cut);
 }
 
-Test(plot_layout, only_the_whole_sentences_that_fit_on_one_line_are_drawn_on_a_short_sheet)
-{
-    const struct chart chart = {.notes = "One. At 1.5 s. Three more words."};
-    static const size_t drawn[][2] = {{4, 0}, {13, 4}, {25, 14}, {40, 32}};
-    for (size_t i = 0; i < sizeof drawn / sizeof *drawn; i++) {
-        const struct sheet sheet
-            = {.width = (double) drawn[i][0] * LETTERS_CELL, .cells = true, .is_short = true};
-        cr_expect_eq(frame_notes(&sheet, &chart).length, drawn[i][1]);
-    }
-}
-
 Test(plot_layout, a_size_is_in_pixels_centimetres_or_inches)
 {
     static const char *const wrong[]

@@ -1,0 +1,102 @@
+/* The title of a board: the choice, or else the scenario's title, or else what the board shows. */
+#include <limits.h>
+#include <string.h>
+
+#include "analysis/compare/answer/verdict.h"
+#include "analysis/plot/board/reading.h"
+#include "analysis/plot/legend.h"
+#include "analysis/plot/setup.h"
+#include "analysis/rate/words.h"
+#include "analysis/record/labels.h"
+#include "scenarios/language/text/ascii.h"
+
+#define NAMES_BYTES 24u /* of the series that a title lists */
+#define SETTINGS_BYTES 50u /* of the choice */
+
+/* "Raft with failure timeout 2 s". A name such as "after" says nothing, so its settings follow. */
+static const char *name_choice(const struct board_reading *r)
+{
+    struct chart *chart = r->chart;
+    struct arena *arena = &chart->arena;
+    const struct plot_runs *runs = r->plan->runs;
+    const struct plot_run *run = r->caveats[r->board->choice].run;
+    const char *variant = runs->groups->groups[run->group].name;
+    const char *name = names_own_or_given(chart, runs, caption_variant(arena, variant));
+    const char *comma = strstr(name, ", "), *settings = "";
+    if (comma != NULL && starts_with(variant, "algorithm="))
+        return arena_format(arena, "%.*s with %s", (int) (comma - name), name, comma + 2);
+    if (strchr(variant, '=') != NULL || strcmp(variant, run->algorithm) == 0)
+        return name;
+    for (const struct plot_key *k = runs->keys; k < runs->keys + runs->key_count; k++)
+        if (k->differs && runs_parameter(run, k->key) != NULL)
+            settings = arena_format(arena, "%s%s%s=%s", settings, *settings != '\0' ? ", " : "",
+                                    k->key, runs_parameter(run, k->key));
+    const char *words = names_own_or_given(chart, runs, caption_variant(arena, settings));
+    if (*words == '\0' || strlen(words) > SETTINGS_BYTES)
+        return arena_format(arena, "“%s”", name);
+    return arena_format(arena, "“%s”: %s", name, setup_with_dashes(arena, words));
+}
+
+static void state_choice(const struct board_reading *r)
+{
+    struct chart *chart = r->chart;
+    const struct verdict *v = r->plan->verdict;
+    const uint32_t choice = v->outcome.choice;
+    chart->title = chart_words(chart, "Choose %s%s", name_choice(r),
+                               v->too_short == choice ? ", but with a longer timeout" : "");
+    if (r->request->title != NULL)
+        chart_note(chart, "%s.", chart->title);
+    if (r->board->has_curves)
+        chart_note(chart, "A ring marks the choice.");
+    if (r->plan->shows_timeouts && v->has_rates && v->too_short != GROUP_NONE
+        && v->too_short != choice && r->request->title == NULL)
+        chart->reason
+            = chart_words(chart, "Shortest timeout with fewer false failovers than %s",
+                          rate_limit_words(v->checks.objectives[choice].rate_limit).text);
+}
+
+/* "Bully and Lease", if only one or two of the series had split brain; or NULL. */
+static const char *few_with_split_brain(const struct board_reading *r)
+{
+    const struct board *b = r->board;
+    const unsigned each = b->facet_count * b->x_count;
+    const char *names = "";
+    unsigned count = 0;
+    for (unsigned series = 0; series < b->series_count; series++) {
+        bool has = false;
+        for (unsigned at = series * each; at < (series + 1) * each; at++)
+            has |= r->caveats[at].split_brain;
+        if (has)
+            names = chart_words(r->chart, "%s%s%s", names, count++ > 0 ? " and " : "",
+                                b->series[series].name);
+    }
+    const bool are_few = count > 0 && count <= 2 && count < b->series_count;
+    const bool are_plain = b->series_heading == NULL && strlen(names) <= NAMES_BYTES;
+    return are_few && are_plain && !b->omits_runs ? names : NULL;
+}
+
+/* "Downtime by packet loss: only Bully had split brain" */
+static const char *describe(const struct board_reading *r)
+{
+    const struct factors *f = &r->plan->factors;
+    struct arena *arena = &r->chart->arena;
+    const char *unsafe = few_with_split_brain(r), *keys[FACTORS_MAX];
+    unsigned count = 0;
+    for (const struct factor *one = f->all; one != NULL && one < f->all + f->count; one++)
+        if (unsafe == NULL || one->role != FACTOR_SERIES)
+            keys[count++] = names_of_factor(r->chart, r->plan->runs, one->key);
+    const char *title = r->board->panels->title;
+    for (unsigned i = 0; i < count; i++) {
+        const char *joint = i + 1 < count ? ", " : " and ";
+        title = arena_format(arena, "%s%s%s", title, i == 0 ? " by " : joint, keys[i]);
+    }
+    return unsafe != NULL ? arena_format(arena, "%s: only %s had " LABEL_SPLIT_BRAIN, title, unsafe)
+                          : title;
+}
+
+void title_choose(const struct board_reading *r)
+{
+    r->chart->subject = describe(r);
+    if (r->board->choice != UINT_MAX)
+        state_choice(r);
+}
