@@ -112,17 +112,17 @@ struct chart {
     struct builder program_builder, csv_builder;
     const char *program_text, *csv_text; /* after chart_finish() */
     size_t program_size, csv_size;
-    FILE *program, *csv;        /* NULL after chart_finish() */
-    struct arena arena;         /* for the texts of the chart and of its plot */
-    bool in_csv;                /* rows go to the CSV until the next chart_block() */
-    bool has_caveats;           /* the CSV has the columns of chart_caveat_cells() */
-    bool has_columns;           /* the CSV has its header */
-    unsigned column;            /* of the open row */
-    const char *empty;          /* the reason why there is nothing to draw, or NULL */
-    const char *warning;        /* how the plot differs from the request, or NULL */
-    const char *missing;        /* see missing_runs_read() */
-    const char *title;          /* or NULL */
-    const char *subject;        /* the title if the scenario has none; or NULL */
+    FILE *program, *csv; /* NULL after chart_finish() */
+    struct arena arena;  /* for the texts of the chart and of its plot */
+    bool in_csv;         /* rows go to the CSV until the next chart_block() */
+    bool has_caveats;    /* the CSV has the columns of chart_caveat_cells() */
+    bool has_columns;    /* the CSV has its header */
+    unsigned column;     /* of the open row */
+    const char *empty;   /* the reason why there is nothing to draw, or NULL */
+    const char *warning; /* how the plot differs from the request, or NULL */
+    const char *missing; /* see missing_runs_read() */
+    const char *title;   /* or NULL */
+    const char *subject; /* the title if the scenario has none; or NULL */
     /* The line below the title is the first of these that fits; each can be NULL. */
     const char *reason, *setups[CHART_SETUPS];
     const char *omission; /* which variants the picture leaves out; or NULL */
@@ -204,8 +204,8 @@ void chart_cell_text(struct chart *chart, const char *text);
 /* Writes numbers, and ends the row. */
 void chart_row(struct chart *chart, const double *cells, size_t count);
 #define CHART_ROW(chart, ...)                                                                      \
-    chart_row(chart, (const double[]){__VA_ARGS__},                                                \
-              sizeof((const double[]){__VA_ARGS__}) / sizeof(double))
+    chart_row(chart, (const double[]) {__VA_ARGS__},                                               \
+              sizeof((const double[]) {__VA_ARGS__}) / sizeof(double))
 /* Ends a series. The next rows belong to the next `index` of the block. */
 void chart_series_end(struct chart *chart);
 void chart_block_end(struct chart *chart);

@@ -264,8 +264,9 @@ static void write_legend(const struct sample_plot *d, bool are_named)
             continue;
         chart_note(chart, "%s.", legend_text(chart, runs, i, summary(d, i, false)));
         if (!are_named)
-            chart_entry(chart, (struct chart_entry){legend_text(chart, runs, i, summary(d, i, true)),
-                                                    .line = style, .point = style});
+            chart_entry(chart,
+                        (struct chart_entry){legend_text(chart, runs, i, summary(d, i, true)),
+                                             .line = style, .point = style});
     }
     for (unsigned i = 0; i < runs->series_count; i++)
         if (d->samples[i].count == 0)

@@ -171,11 +171,12 @@ void fairness_note(struct chart *chart, const struct plot_runs *runs)
         return;
     const struct handicaps *handicaps = &runs->contenders->handicaps;
     const char *why = handicaps_sentence(handicaps, runs->groups, &chart->arena);
-    if (why != NULL) {
-        chart_caution(chart, handicaps_opening(handicaps, runs->groups, &chart->arena));
-        chart_note(chart, "%s", why);
-    }
+    const unsigned before = chart->caution_count;
     fairness_note_timeouts(chart, runs);
+    if (why != NULL)
+        chart_note(chart, "%s", why);
+    if (why != NULL && chart->caution_count == before)
+        chart_caution(chart, handicaps_opening(handicaps, runs->groups, &chart->arena));
     for (const struct plot_run *run = runs->runs; run < runs->runs + runs->count; run++)
         if (run->unmeasured_losses)
             chart_caution(chart, "Lost writes were not measured in all variants");

@@ -126,7 +126,8 @@ static const char *choose_setup(const struct sheet *s, const struct chart *chart
 {
     const char *setup = chart->reason;
     for (unsigned i = 0; i < CHART_SETUPS; i++) {
-        if (setup != NULL && sheet_text_width(s, setup, (struct type){0}) <= s->width - 2 * SHEET_EDGE)
+        if (setup != NULL
+            && sheet_text_width(s, setup, (struct type){0}) <= s->width - 2 * SHEET_EDGE)
             break;
         setup = chart->setups[i] != NULL ? chart->setups[i] : setup;
     }

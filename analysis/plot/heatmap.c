@@ -56,10 +56,11 @@ static double write_values(struct chart *chart, const struct points *p, const st
         chart_cell_text(chart, hazard != NULL ? hazard : "");
         CHART_ROW(chart, !led);
         if (!led || hazard != NULL)
-            chart_entry(chart, (struct chart_entry){
-                                   led ? hazard : chart_words(chart, "no leader in any run"),
-                                   .box = chart_words(chart, "fillcolor rgb %s fillstyle solid 1 noborder",
-                                                      led ? "split_colour" : "outage_colour")});
+            chart_entry(chart,
+                        (struct chart_entry){
+                            led ? hazard : chart_words(chart, "no leader in any run"),
+                            .box = chart_words(chart, "fillcolor rgb %s fillstyle solid 1 noborder",
+                                               led ? "split_colour" : "outage_colour")});
     }
     chart_block_end(chart);
     return widest;
@@ -130,7 +131,7 @@ static bool write_chart(const struct points *p, const struct plot_request *reque
         panel->y.label = NULL;
     panel->least_width = written ? (widest + 0.35) * across->count : panel->least_width;
     panel->least_height = 3;
-    panel->height = fmin(fmax(2.2 * upright->count, 7), 15);
+    panel->height = fmin(fmax(3.2 * upright->count, 8), 18);
     panel->right = written ? 0 : 5.5;
     return true;
 }

@@ -116,7 +116,8 @@ const char *names_of_factor(struct chart *chart, const struct plot_runs *runs, c
 {
     struct arena *arena = &chart->arena;
     const char *words = names_of_key(arena, runs, key);
-    const char *design = arena_format(arena, "%s ", caption_algorithm(arena, runs->runs->algorithm));
+    const char *design
+        = arena_format(arena, "%s ", caption_algorithm(arena, runs->runs->algorithm));
     if (!runs->several_algorithms && starts_with(words, design)) /* the setup names it */
         words += strlen(design);
     const size_t rest = strspn(words + 1, "abcdefghijklmnopqrstuvwxyz-");

@@ -25,8 +25,8 @@ struct plot_request {
     const char *const *metrics; /* --metric, in order */
     unsigned metric_count;
     bool has_usual_metric; /* a preset has chosen it, and not the user */
-    const char *x, *y;  /* --x and --y, or NULL */
-    const char *series; /* --series, or NULL */
+    const char *x, *y;     /* --x and --y, or NULL */
+    const char *series;    /* --series, or NULL */
     enum interval_kind interval;
     bool has_interval;           /* as in struct view */
     const char *const *variants; /* --variant, ended by NULL; NULL: all */

@@ -34,9 +34,9 @@ struct plot_run {
     bool violation, split_brain, double_grants, stale_writes, lost_writes;
     bool has_workload;
     bool unmeasured_losses; /* its variant cannot count lost writes, and another one lost some */
-    double timeout;       /* in s; 0: unknown, equal in all groups, or shown by their names */
-    double least_timeout; /* the lower end of a random `timeout`; 0: unknown */
-    bool untested;        /* see untested_skips() */
+    double timeout;         /* in s; 0: unknown, equal in all groups, or shown by their names */
+    double least_timeout;   /* the lower end of a random `timeout`; 0: unknown */
+    bool untested;          /* see untested_skips() */
     bool never_led, ended_early, storms;
     unsigned series; /* index of the run's series; valid after runs_group() */
 };

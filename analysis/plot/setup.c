@@ -6,6 +6,7 @@
 
 #include "analysis/compare/regression/regression.h"
 #include "analysis/plot/axis.h"
+#include "analysis/plot/board/board.h"
 #include "analysis/plot/legend.h"
 #include "analysis/runner/scenario_text/model.h"
 #include "analysis/runner/stored_text.h"
@@ -350,7 +351,8 @@ static bool describe_changes(struct database *database, const struct plot_runs *
 static const char *line_of(struct arena *arena, const char *faults, const char *facts)
 {
     const char *joint = *faults != '\0' && *facts != '\0' ? "; " : "";
-    const char *line = arena_format(arena, "%s%s%s", setup_capitalised(arena, faults), joint, facts);
+    const char *line
+        = arena_format(arena, "%s%s%s", setup_capitalised(arena, faults), joint, facts);
     return *line != '\0' && strlen(line) <= LINE_BYTES ? setup_with_dashes(arena, line) : NULL;
 }
 
@@ -380,7 +382,8 @@ static void write_setups(struct chart *chart, const struct common *c, const char
     const char *whole = c->are_lone ? "each run has one failure" : faults_clause(arena, c);
     const char *brief = c->brief.faults[BRIEF_FORMS - 1];
     if (tells_faults && whole != NULL) {
-        brief = brief != NULL && *brief != '\0' && !c->is_drawn ? with_one_subject(arena, brief) : whole;
+        brief = brief != NULL && *brief != '\0' && !c->is_drawn ? with_one_subject(arena, brief)
+                                                                : whole;
         chart->setups[0] = line_of(arena, whole, facts);
         chart->setups[1] = line_of(arena, brief, facts);
         chart->setups[2] = line_of(arena, brief, least);
@@ -396,6 +399,8 @@ bool setup_describe(struct database *database, const struct plot_runs *shown, bo
         = {.are_lone = shown->contenders != NULL && shown->contenders->are_lone_failures};
     if (!read_common(database, shown, &chart->arena, &c, failure))
         return false;
+    if (chart->panels->board != NULL && chart->panels->board->describes_faults)
+        c.lone = NULL;
     c.draws = c.is_drawn ? list_draws(&chart->arena, shown) : NULL;
     const char *runs
         = chart_words(chart, "%s%s%s", c.fewest_runs < c.most_runs ? "up to " : "",

@@ -74,8 +74,8 @@ static bool describe_setup(struct database *database, const struct strips *s,
            .contenders = runs->contenders};
     for (unsigned i = 0; i < s->run_count; i++)
         shown.runs[i] = *s->runs[i].run;
-    const char *run = chart_words(s->chart, "one run%s, seed %lld",
-                                  s->run_count > 1 ? " each" : "", (long long) seed);
+    const char *run = chart_words(s->chart, "one run%s, seed %lld", s->run_count > 1 ? " each" : "",
+                                  (long long) seed);
     return s->is_observed || setup_describe(database, &shown, false, run, s->chart, failure);
 }
 

@@ -1,5 +1,6 @@
 /* The plot `trade-off`: two metrics, with a point for each variant. It shows what an improvement of
  * one metric costs in the other. */
+#include <ctype.h>
 #include <math.h>
 #include <string.h>
 
@@ -13,7 +14,7 @@
 #include "analysis/store/read/metrics.h"
 
 #define DEFAULT_Y "false_failovers"
-#define SECOND_Y "messages_per_second" /* if no variant has false failovers */
+#define SECOND_Y "messages_per_second" /* if the variants have equally many */
 #define OUTLIER 5                      /* times most other values */
 
 struct point {
@@ -242,7 +243,9 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
     if (drawn == 0)
         return chart_empty(chart, "no variant has values of both %s and %s", x->name, y->name);
 
-    chart->subject = chart_words(chart, "%s vs. %s", caption_metric(y).text, caption_metric(x).text);
+    struct phrase across = caption_metric(x);
+    across.text[0] = (char) tolower((unsigned char) across.text[0]);
+    chart->subject = chart_words(chart, "%s vs. %s", caption_metric(y).text, across.text);
     chart_note(chart, "The %s %s is better.", y->less_is_better ? "lower" : "upper",
                x->less_is_better ? "left" : "right");
     points_note_runs(chart, t->xs, "point", true);
@@ -289,12 +292,13 @@ static bool choose_metrics(struct database *database, const struct plot_runs *ru
            && metric_named(second, strlen(second), y, failure);
 }
 
-/* Whether each variant with a complete run has a value, and none is above `most`. */
-static bool has_values(const struct points *p, double most)
+/* Whether each variant with a complete run has a value, and these lie in the range. */
+static bool has_values(const struct points *p, double least, double most)
 {
     for (size_t i = 0; i < p->table.count; i++)
-        if (p->table.rows[i].count > 0 ? p->table.rows[i].estimate > most
-                                       : p->caveats[i].ended_early < p->caveats[i].runs)
+        if (p->table.rows[i].count > 0
+                ? p->table.rows[i].estimate < least || p->table.rows[i].estimate > most
+                : p->caveats[i].ended_early < p->caveats[i].runs)
             return false;
     return true;
 }
@@ -310,12 +314,15 @@ static bool build(struct database *database, struct plot_runs *runs,
     struct trade t = {runs, request, &xs.table, &ys.table, .count = runs->series_count};
     bool good = points_read(database, &xs, x, chart, failure)
                 && points_read(database, &ys, y, chart, failure);
-    /* False failovers that no variant has would put all points on one line. */
+    /* False failovers that are equal in all variants would put all points on one line. */
     const bool chooses_y = request->y == NULL && request->metric_count < 2;
-    if (good && chooses_y && strcmp(t.xs->metric->name, SECOND_Y) != 0 && has_values(&ys, 0)) {
+    const double first
+        = good && ys.table.count > 1 && ys.table.rows->count > 0 ? ys.table.rows->estimate : 0;
+    if (good && chooses_y && strcmp(t.xs->metric->name, SECOND_Y) != 0
+        && has_values(&ys, first, first)) {
         y = metric_find(SECOND_Y, strlen(SECOND_Y));
         good = points_read(database, &second, y, chart, failure);
-        t.ys = good && has_values(&second, INFINITY) ? &second.table : t.ys;
+        t.ys = good && has_values(&second, 0, INFINITY) ? &second.table : t.ys;
     }
     good = good && find_points(database, &t, chart, failure) && write_chart(&t, chart, failure);
     table_free(&xs.table);

@@ -106,7 +106,8 @@ static double stretch_for(const struct board *b, const struct sheet *s, double h
 
 void board_write(const struct board *b, const struct sheet *s, double top, double height)
 {
-    fputs("set key off noautotitle; set clip two; set border 1\n", s->out);
+    /* In a terminal, the axis would hide the points at 0. */
+    fprintf(s->out, "set key off noautotitle; set clip two; set border %d\n", !s->cells);
     (void) write_form(b, s, top, stretch_for(b, s, height));
     fputs("unset border; unset tics; unset grid; unset logscale\n"
           "plot [0:1] [0:1] NaN # draws the remaining texts\n",

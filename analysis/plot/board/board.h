@@ -106,6 +106,7 @@ struct board {
     const char *no_leader, *never_elects; /* the short and the long words for CELL_NO_LEADER */
     bool is_bare;          /* the user named its metrics, so no problem gets a panel */
     bool shows_untested;   /* such cells have all runs that did not test the scenario */
+    bool describes_faults; /* each block has one failure, and it or a note says what that does */
     bool omits_runs;       /* some of the chosen runs are in no cell */
     bool divides_variants; /* a cell has only a part of a variant's runs */
     double timeout;        /* its place on an axis of fault lengths; or 0 */

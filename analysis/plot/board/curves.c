@@ -47,7 +47,7 @@ static bool names_curves(const struct board *b, const struct sheet *s)
 
 static double write_key(const struct board *b, const struct sheet *s, double top)
 {
-    const double room = s->width - 2 * SHEET_EDGE, sample = s->cells ? 1.2 : 2.8;
+    const double room = s->width - 2 * SHEET_EDGE, sample = s->cells ? 1.8 : 2.8;
     if (*b->series->full_name == '\0')
         return top;
     top += pen_paragraph(s, SHEET_EDGE, top, room, b->series_heading, COLOUR_QUIET, TYPE_LEFT);
@@ -104,14 +104,14 @@ static void place_axes(struct stack *k)
 {
     const struct board *b = k->board;
     const struct gutters gutters = gutters_of(k);
-    const double gap = b->panels->has_guides ? gutters.right + COLUMN_GAP : COLUMN_GAP;
-    const double room = k->column.right - k->column.left - gutters.left - gutters.right + gap;
-    const double fit = fmin(fmax(floor(room / (AXIS_MIN + gap)), 1), 4);
+    const double room
+        = k->column.right - k->column.left - gutters.left - gutters.right + COLUMN_GAP;
+    const double fit = fmin(fmax(floor(room / (AXIS_MIN + COLUMN_GAP)), 1), 4);
     k->columns = (unsigned) ceil(b->facet_columns / ceil(b->facet_columns / fit));
     k->rows = (b->facet_count + k->columns - 1) / k->columns;
     k->left = k->column.left + gutters.left;
     k->pitch = room / k->columns;
-    k->length = k->pitch - gap;
+    k->length = k->pitch - COLUMN_GAP;
 }
 
 static double usual_height(const struct stack *k, const struct board_panel *p)
@@ -126,7 +126,8 @@ static double usual_height(const struct stack *k, const struct board_panel *p)
 }
 
 /* All facets of a panel have the same scale. Returns the bottom. */
-static double write_row(const struct stack *k, const struct board_panel *p, unsigned row, double top)
+static double write_row(const struct stack *k, const struct board_panel *p, unsigned row,
+                        double top)
 {
     const struct board *b = k->board;
     const struct sheet *s = k->sheet;
@@ -182,7 +183,11 @@ static double write_stack(struct stack k)
 
 static struct stack stack_of(const struct board *b, const struct sheet *s)
 {
-    return (struct stack){b, s, b->panels, b->panel_count, .names_curves = names_curves(b, s),
+    return (struct stack){b,
+                          s,
+                          b->panels,
+                          b->panel_count,
+                          .names_curves = names_curves(b, s),
                           .column = {SHEET_EDGE, .right = s->width - SHEET_EDGE}};
 }
 

@@ -190,10 +190,11 @@ static void write_axes(const struct facet *f)
     pen_ticks(s, 'y', f->y.ticks, f->y.count, f->names_y);
     fputs(s->cells ? "" : "set grid noxtics ytics\n", s->out);
     if (b->timeout > 0 && is_on_x(b, b->timeout)) {
-        fprintf(s->out,
-                "set arrow from first %.9g, graph 0 rto first %d, graph 1 nohead back dashtype (6,6) "
-                "linecolor rgb '" COLOUR_FAINT "'\n",
-                b->timeout, b->x.logarithmic);
+        fprintf(
+            s->out,
+            "set arrow from first %.9g, graph 0 to first %.9g, graph 1 nohead back dashtype (6,6) "
+            "linecolor rgb '" COLOUR_FAINT "'\n",
+            b->timeout, b->timeout);
         if (f->panel == b->panels)
             pen_text_at(s, phrase_format("first %.9g, graph 1 offset -0.5, -0.5", b->timeout),
                         "timeout", COLOUR_QUIET, TYPE_RIGHT);
@@ -244,8 +245,8 @@ static void plot_interval(const struct facet *f, unsigned series)
                 series + 1, colour.text);
     else
         fprintf(f->sheet->out,
-                ", \\\n    $curve%u using 1:2:3:4 with yerrorbars linetype 1 linewidth 0.7 "
-                "pointtype -1 linecolor %s",
+                ", \\\n    $curve%u using 1:3:(0):($4 - $3) with vectors nohead linetype 1 "
+                "linewidth 0.7 linecolor %s",
                 series + 1, colour.text);
 }
 

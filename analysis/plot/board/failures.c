@@ -12,7 +12,7 @@
 /* Besides the marks of the tables. */
 enum { ENDED_EARLY = FAILURE_MARK_COUNT, KIND_COUNT };
 
-#define MINOR_SHARE 0.05 /* of a cell's runs; a rarer problem gets no panel, unless it is unsafe */
+#define MINOR_SHARE 0.2 /* of a cell's runs; a rarer problem gets no panel, unless it is unsafe */
 #define Z_95 1.959964
 
 /* ---- Hazards --------------------------------------------------------------------------------- */
@@ -90,8 +90,8 @@ struct failure_sum {
     double size;
 };
 
-static struct board_cell share_cell(const struct board_reading *r, unsigned kind, struct failure_sum t,
-                                    const struct caveats *c)
+static struct board_cell share_cell(const struct board_reading *r, unsigned kind,
+                                    struct failure_sum t, const struct caveats *c)
 {
     struct board_cell cell = absent_cell;
     if (c->runs == 0 || (t.hits == 0 && caveats_never_led(*c))) /* a 0 would seem good news */
@@ -142,7 +142,10 @@ static unsigned count_problem(const struct board_reading *r, unsigned kind, stru
     p->is_unsafe = kind != ENDED_EARLY && mark_words[kind].sign == SIGN_UNSAFE;
     p->is_minor = !p->is_unsafe;
     p->panel = (struct board_panel){
-        PANEL_SHARE, chart_words(chart, "Runs with %s", noun), "", .problem = noun,
+        PANEL_SHARE,
+        chart_words(chart, "Runs with %s", noun),
+        "",
+        .problem = noun,
         .name = chart_words(chart, "share of runs with %s", noun),
         .cells = arena_array(&chart->arena, board_cell_count(b), sizeof(struct board_cell)),
         .fill = fill_of(kind, p->is_unsafe)};
@@ -190,10 +193,12 @@ void failures_count(struct board_reading *r)
 struct board_panel failures_rates(const struct board_reading *r, const struct verdict *v)
 {
     const unsigned count = board_cell_count(r->board);
-    struct board_panel panel
-        = {PANEL_RATE, board_words(r->chart, "False failovers"), "estimated, 95\u00a0% CI",
-           .cells = arena_array(&r->chart->arena, count, sizeof *panel.cells),
-           .name = "false failovers per day", .is_logarithmic = true};
+    struct board_panel panel = {PANEL_RATE,
+                                board_words(r->chart, "False failovers"),
+                                "estimated, 95\u00a0% CI",
+                                .cells = arena_array(&r->chart->arena, count, sizeof *panel.cells),
+                                .name = "false failovers per day",
+                                .is_logarithmic = true};
     for (unsigned at = 0; at < count; at++) {
         struct board_cell *cell = &panel.cells[at];
         *cell = absent_cell;
@@ -215,7 +220,7 @@ struct board_panel failures_rates(const struct board_reading *r, const struct ve
         cell->high = e.high;
         cell->has_interval = true;
         cell->runs = (unsigned) (rate->plain.runs + rate->extra.runs);
-        cell->text = chart_words(r->chart, "%s", rate_cell(rate).text);
+        cell->text = e.value > 0 ? chart_words(r->chart, "%s", rate_words(rate).text) : "";
     }
     chart_note(r->chart, "The rate of false failovers is an estimate from further runs. Where they "
                          "had none, the whisker ends at the rate that they rule out.");

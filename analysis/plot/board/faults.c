@@ -36,6 +36,7 @@ bool faults_describe_blocks(const struct board_reading *r)
         is_named[facet] = stored.scenario->faults->name != NULL;
     }
     stored_scenario_free(&stored);
+    b->describes_faults = are_known;
     for (unsigned i = 0; are_known && i < b->facet_count; i++) {
         if (words[i] == NULL)
             continue;

@@ -5,9 +5,9 @@
 
 #include "analysis/plot/board/layout.h"
 
-#define END_GAP 0.7      /* from the axes to the names */
+#define END_GAP 0.7       /* from the axes to the names */
 #define SHARED_WIDTH 11.0 /* of the names of curves that end in one point */
-#define SIGN_RISE 1.0    /* from a point to the middle of its sign */
+#define SIGN_RISE 1.0     /* from a point to the middle of its sign */
 
 static const struct board_cell *cell_at(const struct facet *f, unsigned series, unsigned x)
 {
@@ -64,8 +64,9 @@ static struct ends find_ends(const struct facet *f)
                     (struct end){phrase_format("%s", name), board_colour(b, f->index, i),
                                  .value = cell_at(f, i, x)->value});
     }
+    const bool has_guides = f->panel->has_guides && f->index + 1 == b->facet_count;
     const double n = fmin(b->x.marks[b->x_count - 1].at, b->x.to);
-    for (unsigned guide = 0; f->panel->has_guides && guide < BOARD_GUIDES; guide++)
+    for (unsigned guide = 0; has_guides && guide < BOARD_GUIDES; guide++)
         ends.all[ends.count++] = (struct end){phrase_format("%s", board_guide_names[guide]),
                                               COLOUR_QUIET, .value = board_guide(guide, n)};
     return ends;

@@ -136,9 +136,9 @@ static void name_series(const struct board_reading *r)
     const bool is_alone = b->has_curves && b->series_count == 1 && has_free_names;
     b->series = arena_array(&chart->arena, b->series_count, sizeof *b->series);
     for (unsigned i = 0; i < b->series_count; i++)
-        b->series[i] = (struct board_series){is_alone ? "" : names[i],
-                                             .colour = colour_of_series(r, i), .letter = i,
-                                             .shape = shape_of_series(r->plan->runs, i)};
+        b->series[i]
+            = (struct board_series){is_alone ? "" : names[i], .colour = colour_of_series(r, i),
+                                    .letter = i, .shape = shape_of_series(r->plan->runs, i)};
 }
 
 /* A first word such as "eu" or "dc1" is the name of a place. */
@@ -299,8 +299,8 @@ static void make_x_axis(const struct board_reading *r)
     struct board *b = r->board;
     const struct board_plan *plan = r->plan;
     const struct extent e = axis_extent(&plan->x);
-    const bool has_times
-        = plan->x.kind == VALUES_DURATIONS || (plan->shows_timeouts && plan->x.kind < VALUES_RANGES);
+    const bool has_times = plan->x.kind == VALUES_DURATIONS
+                           || (plan->shows_timeouts && plan->x.kind < VALUES_RANGES);
     bool shows_power = has_times && grows_by_factors(&plan->x);
     for (unsigned i = 0; i < b->panel_count; i++)
         shows_power |= b->panels[i].is_logarithmic && b->panels[i].metric != NULL && e.least > 0;

@@ -15,6 +15,7 @@
 #define USUAL_WIDTH 44.0 /* the least one that a board chooses */
 #define FEW_ROWS 6u      /* so many get more room */
 #define BLOCK_GAP 0.7
+#define NEAR_LIMIT 0.5 /* of a limit; its line would cross the texts of a longer bar */
 
 struct column { /* of a panel */
     const struct board_panel *panel;
@@ -42,6 +43,15 @@ struct bar {
     struct phrase hazard; /* in red, after the value */
 };
 
+/* Whether an earlier row of the same block has a red bar, which then has the name. */
+static bool follows_red_bar(const struct board *b, unsigned at)
+{
+    for (unsigned other = at % b->facet_count; other < at; other += b->facet_count)
+        if (b->hazards[other].time > 0 && strcmp(b->hazards[other].name, b->hazards[at].name) == 0)
+            return true;
+    return false;
+}
+
 /* Only the first panel shows what is unsafe. */
 static struct bar bar_of(const struct board *b, const struct board_panel *p, unsigned at)
 {
@@ -49,11 +59,14 @@ static struct bar bar_of(const struct board *b, const struct board_panel *p, uns
     struct bar bar = {&p->cells[at], .end = p->cells[at].value};
     if (p->adds_split_brain && hazard->time > 0 && cell_has_value(bar.cell)) {
         bar.end += hazard->time;
-        bar.hazard = phrase_format("+ %s %s", hazard->text, hazard->name);
+        bar.hazard = follows_red_bar(b, at) ? phrase_format("+ %s", hazard->text)
+                                            : phrase_format("+ %s %s", hazard->text, hazard->name);
     } else if (p == b->panels && hazard->name != NULL) {
         bar.hazard = phrase_format("%s", hazard->name);
     }
     bar.reach = fmax(bar.end, bar.cell->high);
+    if (bar.reach > NEAR_LIMIT * bar.cell->limit)
+        bar.reach = fmax(bar.reach, bar.cell->limit);
     return bar;
 }
 
@@ -83,7 +96,7 @@ static struct table_part part_of(const struct board *b, const struct sheet *s)
         const double room = b->series_count > 1 ? 0.7 * most : most;
         t.headings = fmax(t.headings, letters_wrap(heading, room, LINES_MAX, s->cells).width);
     }
-    t.names = fmin(t.names, most) + WORD_GAP;
+    t.names = fmin(t.names, most) + (s->cells ? 2 * LETTERS_CELL : WORD_GAP);
     t.headings += t.headings > 0 ? 1 : 0;
     return t;
 }
@@ -221,7 +234,8 @@ static bool next_row(const struct table_part *t, struct row *row)
         if (next.begins_block && row->number > 0)
             next.block_top = next.top = block_bottom(t, row) + pen_space(t->sheet, BLOCK_GAP);
         const double name = write_name(t, &t->measure, &next, 0);
-        next.bottom = next.top + fmax(t->pitch, name + pen_space(t->sheet, name > SHEET_LINE ? 0.5 : 0));
+        next.bottom
+            = next.top + fmax(t->pitch, name + pen_space(t->sheet, name > SHEET_LINE ? 0.5 : 0));
         *row = next;
         return true;
     }
@@ -242,7 +256,8 @@ static void write_names(const struct table_part *t, double top)
     for (struct row row = {0}; next_row(t, &row);) {
         const double rule = top + row.top - BLOCK_GAP / 2;
         if (row.begins_block)
-            (void) write_block_heading(t, s, row.facet, top + row.top + (t->pitch - SHEET_LINE) / 2);
+            (void) write_block_heading(t, s, row.facet,
+                                       top + row.top + (t->pitch - SHEET_LINE) / 2);
         if (row.begins_block && row.number > 1)
             pen_rule(s, (struct area){SHEET_EDGE, rule, s->width - SHEET_EDGE, rule}, COLOUR_GRID);
         const double height = write_name(t, &t->measure, &row, 0);
@@ -342,9 +357,10 @@ static void write_panel(const struct table_part *t, const struct column *c, doub
               "variable",
               s->out);
     if (has_values)
-        fputs(", \\\n    $rows using 2:5:($3 - $2):(0) with vectors nohead linetype 1 linewidth 1.2 "
-              "linecolor rgb black",
-              s->out);
+        fputs(
+            ", \\\n    $rows using 2:5:($3 - $2):(0) with vectors nohead linetype 1 linewidth 1.2 "
+            "linecolor rgb black",
+            s->out);
     pen_end_plot(s);
 }
 

@@ -10,7 +10,7 @@
 #include "analysis/record/labels.h"
 #include "scenarios/language/text/ascii.h"
 
-#define NAMES_BYTES 24u /* of the series that a title lists */
+#define NAMES_BYTES 24u    /* of the series that a title lists */
 #define SETTINGS_BYTES 50u /* of the choice */
 
 /* "Raft with failure timeout 2 s". A name such as "after" says nothing, so its settings follow. */
@@ -51,7 +51,7 @@ static void state_choice(const struct board_reading *r)
     if (r->plan->shows_timeouts && v->has_rates && v->too_short != GROUP_NONE
         && v->too_short != choice && r->request->title == NULL)
         chart->reason
-            = chart_words(chart, "Shortest timeout with fewer false failovers than %s",
+            = chart_words(chart, "Shortest timeout with estimated false failovers below %s",
                           rate_limit_words(v->checks.objectives[choice].rate_limit).text);
 }
 
@@ -66,6 +66,8 @@ static const char *few_with_split_brain(const struct board_reading *r)
         bool has = false;
         for (unsigned at = series * each; at < (series + 1) * each; at++)
             has |= r->caveats[at].split_brain;
+        if (!has && b->series[series].is_unsafe) /* "only" would make it seem safe */
+            return NULL;
         if (has)
             names = chart_words(r->chart, "%s%s%s", names, count++ > 0 ? " and " : "",
                                 b->series[series].name);

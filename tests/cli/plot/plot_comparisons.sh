@@ -26,19 +26,16 @@ inside plot.gp matches '^set logscale y'
 inside plot.gp omits '^set logscale x'
 
 # ---- Unequal timeouts are named; those that one `failure_timeout` sets are equal ----
-inside plot.gp omits 'Unequal timeouts' '"timeout '
-ends_with 0 sweep crash.yaml "${all[@]}" --db defaults.db
-draws defaults.db --size 830 # rows have them below their names
-inside plot.gp says '"timeout 150 ms to 300 ms"' '"timeout up to 15 s"'
 inside plot.gp omits 'Unequal timeouts'
-for kind in lanes distribution downtime; do
+ends_with 0 sweep crash.yaml "${all[@]}" --db defaults.db
+for kind in overview lanes distribution downtime; do
     draws defaults.db --kind $kind --size 830
-    inside plot.gp matches 'Unequal timeouts: Raft 150 ms to 300 ms, .* Lease .*15 s'
+    inside plot.gp says 'Unequal timeouts: Raft 150 ms to 300 ms, ' '15 s'
 done
 ends_with 0 plot defaults.db --kind lanes --terminal
 says 'Unequal timeouts' 'One simulated run per variant'
 draws defaults.db --variant raft
-inside plot.gp omits 'Unequal timeouts' '"timeout '
+inside plot.gp omits 'Unequal timeouts'
 
 # ---- An outage keeps its length if split brain follows it at once ----
 cat >three.yaml <<'YAML'
@@ -73,23 +70,22 @@ faults:
 YAML
 ends_with 0 sweep writes.yaml "${all[@]}" --each-fault --db fenced.db
 draws fenced.db --size 830
-inside plot.gp says '"Lost writes"' '"not measured"'
+inside plot.gp says '"lost writes"' 'not measured in all variants'
 draws fenced.db --metric write_outage.total
 inside plot.gp says 'Lost writes were not measured in all variants'
 ends_with 0 sweep writes.yaml "${all[@]}" --vary cluster.nodes=3,5 --db sizes.db
 draws sizes.db --kind sensitivity
-inside plot.gp says '"Lost writes"' 'Lost writes were not measured in all variants'
-inside <(grep -A1 '"Lost writes"' plot.gp) omits '; 0 for'
+inside plot.gp says '(lost writes)"' 'Lost writes were not measured in all variants'
 draws sizes.db --kind sensitivity --variant raft
-inside plot.gp says '"Lost writes"'
+inside plot.gp says '"Runs with lost writes"'
 inside plot.gp omits 'not measured'
 draws sizes.db --variant cluster.nodes=3
-inside plot.gp says '"not measured"'
+inside plot.gp says 'not measured'
 
-# ---- A late write without an overlap is a count, as in the table ----
+# ---- A late write without an overlap has no length ----
 ends_with 0 sweep writes.yaml "${all[@]}" --each-fault --set workload.guard=none --db late.db
 draws late.db --size 1200 --variant raft --variant lease
-inside plot.gp matches '"Late writes"' '^set label "[12] writes?"' # the paused Raft leader
+inside plot.gp matches '"split brain .late write.".*#A81C0C' # the paused Raft leader
 
 # ---- Bold text in an SVG has the fonts of the other text ----
 if installed gnuplot; then

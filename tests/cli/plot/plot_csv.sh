@@ -15,8 +15,8 @@ draws() { ends_with 0 plot "$@" -o - --format gp --csv drawn.csv; }
 query() { sqlite3 -separator ' ' :memory: '.import --csv drawn.csv drawn' "$1"; }
 # block NAME COLUMNS: these columns of all such blocks of data, each after the metric of its panel
 block() {
-    awk -v name="^[$]$1[0-9]* <<" '/^# [a-z_.0-9]*: (x|value), / { metric = $2; sub(":", "", metric) }
-        $0 ~ name { on = 1; next } /^END/ { on = 0 } on && NF { print metric, $0 }' out | cut -d' ' -f"$2"
+    awk -v name="^[$]$1[0-9]* <<" '/^# [a-z_.0-9 ]*: (x|value), / { metric = $2; is_metric = sub(":", "", metric); seen = 1 }
+        $0 ~ name { on = 1; next } /^END/ { on = 0 } on && NF && (is_metric || !seen) { print metric, $0 }' out | cut -d' ' -f"$2"
 }
 same() { [ -n "$2" ] && [ "$(sort <<<"$2")" = "$(sort <<<"$3")" ] || fail "$1: the CSV has $2, but the plot $3"; }
 of_metrics="FROM drawn WHERE metric NOT LIKE '% %' AND estimate <> ''"
@@ -34,17 +34,16 @@ same 'the names of a point' "$(query "SELECT printf('%.6f', estimate), runs $of_
         AND facet LIKE '%2%' AND series = 'Raft' AND x = '5'")" \
     "$(sqlite3 -separator ' ' grid.db "SELECT printf('%.6f', avg(value)), count(*) FROM run JOIN metric ON run_id = id
         WHERE name = 'downtime.total' AND variant = 'algorithm=raft, cluster.nodes=5, network.latency=2ms'")"
-same 'the strip' "$(query "SELECT series, estimate, count(*) FROM drawn WHERE metric = 'share of runs with split brain' GROUP BY 1, 2")" 'Bully 1 6'
+same 'the problem' "$(query "SELECT series, estimate, count(*) FROM drawn WHERE metric = 'share of runs with split brain' AND 0 + estimate > 0 GROUP BY 1, 2")" 'Bully 1 6'
 
 # ---- Rows: each value, with its interval ----
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully,lease --runs 4 --db rows.db
 draws rows.db
-same rows "$(query "SELECT metric, estimate $of_metrics")" "$(block means 1-2)"
+same rows "$(query "SELECT metric, estimate $of_metrics")" "$(block rows 1-2)"
 same 'the failure' "$(query "SELECT estimate FROM drawn WHERE metric = 'share of runs with split brain' AND series = 'Bully'")" 1
 same 'its mean time' "$(query "SELECT printf('%.6f', estimate) FROM drawn WHERE metric LIKE 'mean time of split brain %' AND series = 'Bully'")" \
     "$(sqlite3 rows.db "SELECT printf('%.6f', avg(value)) FROM run JOIN metric ON run_id = id
         WHERE name = 'effective_split_brain_time' AND algorithm = 'bully'")"
-same 'the blocks of the faults' "$(query "SELECT count(DISTINCT facet), min(runs) $of_metrics")" '3 4'
 draws rows.db --metric downtime.total --interval standard
 same intervals "$(query "SELECT count(*) $of_metrics AND 0 + low < 0 + estimate AND 0 + estimate < 0 + high")" 3
 

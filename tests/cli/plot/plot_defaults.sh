@@ -37,7 +37,7 @@ refuses 'did you mean `quickstart`' plot quickstrat -o none.gp
 
 draws overview one.db --csv one.csv
 draws overview one.db --metric availability
-inside default.gp says 'start-up'
+says 'start-up'
 refuses 'needs a scenario' plot one.db --set duration=1m -o none.gp
 
 ends_with 0 sweep three-faults --runs 3 --db many.db --quiet
@@ -46,7 +46,7 @@ draws distribution many.db --metric failover_time --style cdf
 draws overview many.db --csv many.csv
 inside many.csv says write_outage.total
 
-# Storms have a panel.
+# The caption counts storms.
 ends_with 0,1 sweep quickstart --vary raft.pre_vote=false,true --vary network.loss=0%,30% --runs 3 --db loss.db --quiet
 draws overview loss.db
-inside default.gp says '"Election storms"'
+says 'had storms'

@@ -12,13 +12,13 @@ network: {latency: 2ms}
 duration: 5s
 faults: [{at: 2s, for: 1s, pause: leader}]
 YAML
-draws() { # options of plot; the gnuplot program is in plot.gp, and its texts are in `texts`
+draws() { # options of plot; the gnuplot program is in plot.gp, and its texts and its caption are in `texts`
     ends_with 0 plot "$@" -o plot.gp
-    sed -n 's/^set label "\([^"]*\)".*/\1/p' plot.gp | paste -sd ' ' >texts
+    sed -n 's/^set label "\([^"]*\)".*/\1/p' plot.gp | cat - err | paste -sd ' ' >texts
 }
 sweeps() { ends_with 0 sweep s.yaml --runs 2 --quiet --replace --db s.db "$@"; }
 
-# ---- The subtitle states the experiment ----
+# ---- The caption states the experiment ----
 sweeps --vary algorithm=raft,lease --set 'hiccups=[{pause: all, every: exponential(2s), for: 10ms..20ms}]'
 draws s.db
 inside texts says 'TCP (Raft: datagrams)' 'pauses for 10' 'every 2 s on average'
@@ -30,16 +30,17 @@ sweeps --vary 'cluster.regions={eu: [n1], us: [n2, n3]},{eu: [n1, n2], us: [n3]}
 draws s.db
 inside texts says 'separates eu from us for 1 s' 'latency 2 ms, 40 ms between regions'
 
-# ---- The subtitle states what all runs share, and nothing else ----
+# ---- The caption states what all runs share, and nothing else ----
 sweeps --vary cluster.nodes=3,5
 for kind in distribution downtime election-time trade-off lanes storm; do
     draws s.db --kind $kind
-    inside texts says 'A pause The leader pauses for 1 s. Simulated: Raft, timeout 300 ms (up to 600 ms), datagrams, latency 2 ms'
+    inside texts says 'A pause' 'The leader pauses for 1 s. Simulated: Raft, timeout 300 ms (up to 600 ms), datagrams, latency 2 ms'
 done
 draws s.db --kind leadership
 inside texts says 'Raft, 3 nodes, timeout 300 ms (up to 600 ms)'
 draws s.db --kind downtime --title ''
-inside texts omits 'pauses' 'Raft'
+inside plot.gp omits 'pauses' 'Raft'
+says 'The leader pauses' Raft
 
 # ---- Many faults are listed once each, by their names if they have any ----
 sweeps --set 'faults=[{at: 1s, for: 1s, pause: leader}, {at: 2s, for: 2s, pause: leader}, {at: 3s, crash: n1}, {at: 4s, crash: n2, name: power cut}]'
@@ -54,7 +55,7 @@ sweeps --vary cluster.nodes=3,5
 draws s.db --kind downtime
 inside plot.gp says "set linetype 1 linecolor rgb '#0072B2'" "set linetype 2 linecolor rgb '#003350'"
 
-draws s.db --kind distribution
+draws s.db --style box
 [ "$(sed -n '/^.marks <</,/^END/s/^1 .* //p' plot.gp | sort -u)" = $((0x0072B2)) ] || fail "the boxes of Raft are not blue" plot.gp
 
 # ---- Systems have their own colours, also if they share an algorithm ----

@@ -67,7 +67,7 @@ omits 'split brain'
 # If the longest outage has no room for its label, no shorter one gets one.
 sqlite3 handover.db 'UPDATE outage SET begin_ns = 10e9, end_ns = 10.9e9 WHERE number = 1; DELETE FROM outage WHERE number > 1;
     INSERT INTO outage (run_id, number, begin_ns, end_ns) VALUES (1, 2, 15e9, 15.011e9)'
-ends_with 0 plot handover.db --kind lanes -o drawn.gp
+ends_with 0 plot handover.db --kind lanes --x-range 0s..100s -o drawn.gp
 inside drawn.gp says '"900 ms"' # at its left
 sqlite3 handover.db 'UPDATE outage SET begin_ns = begin_ns - 9e9, end_ns = end_ns - 9e9'
 ends_with 0 plot handover.db --kind lanes -o drawn.gp

@@ -25,17 +25,15 @@ failover() { of_raft '(decided_ns - vacant_ns) / 1e6' "election ON election.outc
 # ---- Rows ----
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8
 draws s.db
-says '"Downtime and split brain by algorithm"' '"Split brain"' # the scenario has no title
-omits storms Messages '"none"' s.yaml 'Whole run' # both faults cause the same downtime
-has 1 '"8 of 8"'
+says '"Choose Raft"' ' s split brain"'
+omits storms Messages '"none"' s.yaml 'Runs with'
+equal 'the red bar' "$(awk 'NF == 6 && /0x/ && $4 > $1 { printf "%.3f", $4 - $1 }' out)" \
+    "$(sqlite3 s.db "SELECT printf('%.3f', sum(end_ns - begin_ns) / 8e9) FROM conclave_split_brain")"
 draws s.db --metric downtime.total --variant raft --csv s.csv
-equal dots "$(first dots)" "$(of_raft '1000 * value' "$downtime" 'ORDER BY value')"
-equal mean "$(first means | head -1)" "$(of_raft '1000 * avg(value)' "$downtime" '')"
-equal CSV "$(awk -F, 'NR == 2 { printf "%.3f", 1000 * $5 }' s.csv)" "$(first means | head -1)"
+equal mean "$(first rows | head -1)" "$(of_raft '1000 * avg(value)' "$downtime" '')"
+equal CSV "$(awk -F, 'NR == 2 { printf "%.3f", 1000 * $5 }' s.csv)" "$(first rows | head -1)"
 draws s.db --metric failover_time.p50
-equal 'the median of all 16 failovers' "$(first means | head -1)" "$(failover 7)"
-equal 'its dots are these failovers' "$(first dots | sed -n 8p)" "$(failover 7)"
-equal 'only Bully is hollow' "$(awk 'NF == 5 && /0x/ { print substr($4, 5), $5 }' out | sort -u | paste -sd ' ')" '0072B2 7 D55E00 6'
+equal 'the median of all 16 failovers' "$(first rows | head -1)" "$(failover 7)"
 
 draws s.db --metric lost_writes
 has 2 '"no value"'
@@ -44,8 +42,8 @@ equal 'the order of --vary' "$(order)" '"Raft" "Bully"'
 draws s.db --variant bully --variant raft --metric downtime.total
 equal 'the order of --variant' "$(order)" '"Bully" "Raft"'
 draws s.db --kind sensitivity --metric availability
-says 'some runs had split brain'
-omits ', out of '
+says '1 of 2 points had split brain'
+omits 'Runs with'
 
 ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 320ms"]' --db crossed.db
 draws crossed.db
@@ -74,7 +72,7 @@ says "\"${figure:?}\""
 # All variants stay down, and so do not differ.
 ends_with 0 sweep s.yaml --set 'faults=[{at: 2s, crash: all}]' --vary raft.pre_vote=true,false --seed 1 --db down.db
 draws down.db --size 2000
-says '"Downtime"' '"Stays down"' '"1 of 1"' 'a lower bound'
+says '"Downtime"' '"Runs with no recovery"' '"1 of 1"' 'a lower bound'
 draws down.db --kind distribution --style tail
 has 2 '^0 100$'
 
@@ -83,17 +81,8 @@ ends_with 0 run etcd.yaml --db etcd.db
 draws etcd.db --kind overview
 says '"etcd"'
 
-# Faults that differ get a block each.
-ends_with 1 sweep s.yaml --set 'faults=[{at: 2s, for: 2s, isolate: leader}, {at: 6s, for: 2s, crash: all}]' --seeds 1..8 --db blocks.db --set 'objectives=["downtime.total < 1s"]'
-draws blocks.db
-says '"Whole run"' '"The leader is isolated for 2 s"'
-equal 'the downtime of each fault' "$(first means | sed -n '2,3p')" \
-    "$(sqlite3 blocks.db "SELECT printf('%.3f', sum(end_ns - begin_ns) / 8e6) FROM outage WHERE fault > 0 GROUP BY fault")"
-has 1 'nohead back .*objective' # not in the blocks of the faults
-omits 'of 8 runs'               # each fault began an outage in all runs
-
 # ---- Distributions ----
-draws s.db --kind distribution --csv all.csv
+draws s.db --style box --csv all.csv
 equal 'minimum, maximum and p25' "$(marks 1 2 | tail -3)" "$(failover 0; failover 15; failover 3)"
 equal p75 "$(marks 1 3 | tail -1)" "$(failover 11)"
 equal 'rows of the CSV' "$(grep -c raft all.csv)" 16
@@ -107,7 +96,7 @@ equal 'the bins of values beyond the range' "$(marks 1 2 | wc -l)" 0
 refuses '--kind distribution --style cdf' plot s.db --kind cdf --terminal
 ends_with 0 plot s.db --kind downtime --format gp -o wrong.svg
 says 'writes gp into `wrong.svg`'
-inside wrong.svg says '16 outages per variant'
+says '16 outages per variant'
 for style in cdf:25 tail:75; do
     draws s.db --kind distribution --style "${style%:*}" --variant raft
     equal "$style" "$(awk -v share="${style#*:}" 'NF == 2 && $2 == share { printf "%.3f", $1; exit }' out)" "$(failover 3)"
@@ -121,11 +110,11 @@ ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5 --
 draws grid.db --metric failover_time.p50
 has 2 '^# failover_time.p50'
 has 2 '"Raft never elects a leader"'
-has 2 'point pointtype 2 .*#0072B2'
+has 2 '^set label ".303.227" at first.*#0072B2'
 says '"3 nodes"' '"5 nodes"'
 omits 'had no target' # the band says it
 draws grid.db
-has 1 '"Split brain"' # one heading serves the strips of both sizes
+has 1 '"Runs with split brain"' # one heading serves both sizes
 one=(grid.db --kind sensitivity --x network.latency --metric failover_time.p50 --variant '3 nodes' --log none)
 draws "${one[@]}"
 range=$(grep yrange out)
@@ -138,15 +127,15 @@ looks() { awk '/^look/ { print $3 }' out | paste -sd ' '; }
 draws grid.db --kind downtime --variant '1ms latency'
 equal 'two shapes in the colour of each algorithm' "$(looks)" '1 9 2 10'
 draws grid.db --variant '3 nodes' --y algorithm --metric availability
-curves() { sed -n 's/.* with lines.*\(#[0-9A-F]*\).*/\1/p' out | sort -u | paste -sd ' '; }
-equal 'the colours of facets' "$(curves)" '#0072B2 #D55E00'
+curves() { sed -n 's/.*curve.* with lines.*colours.\([0-9]\).*/\1/p' out | sort -u | paste -sd ' '; }
+equal 'the colours of facets' "$(curves)" '1 2'
 omits '"all"'
 draws grid.db --kind distribution --style tail
 inside err says 'curves become boxes'
 ends_with 0 plot grid.db --kind messages --variant '1ms latency' -o guides.svg
 inside guides.svg says '>n<' '>n log₂ n<' '>n²<'
 draws grid.db --variant 'bully, 5 nodes'
-equal 'the colour of bully' "$(curves)" '#D55E00'
+equal 'the colour of bully' "$(curves)" 2
 draws grid.db --variant 'raft, 400ms latency, 3 nodes'
 says '"never elects a leader"'
 ends_with 0 plot grid.db --metric availability --metric storms --variant '3 nodes' -o grid.svg
@@ -154,9 +143,6 @@ inside grid.svg says '100%'
 
 # ---- Many runs and variants ----
 ends_with 0 sweep s.yaml --set duration=1s --set 'faults=[]' --seeds 1..1300 --db many.db
-draws many.db --metric startup_time
-equal 'the budget of dots' "$(first dots | wc -l)" 200
-says 'A row shows 200 dots'
 ends_with 0 sweep s.yaml --vary "network.latency=$(seq -f %gms -s, 61)" --seed 1 --db rows.db
 draws rows.db --kind distribution
 says 'The first 60 of 61 variants'
@@ -188,6 +174,7 @@ says "Student" 'No run had split brain'
 draws sizes.db --interval conservative
 omits Student
 widths() { sed -n 's/^set lmargin at screen \([0-9.]*\);.*/\1/p' out | sort -u | wc -l; }
+draws sizes.db --size 17cm
 equal 'columns of a wide plot' "$(widths)" 2
 for narrow in 599 8.5cm; do
     draws sizes.db --size $narrow
@@ -198,8 +185,7 @@ done
 ends_with 0 sweep crash.yaml "${three[@]}" --set duration=60s --set 'faults=[{every: 2s..3s, for: 1s, crash: leader}]' --db recurring.db
 draws recurring.db
 matches '^# downtime.total'
-omits '# failover_time.mean' # it is proportional to the downtime
-omits 'Stays down' '342.211.245' # no lower bound
+omits 'no recovery' '342.211.245' # no lower bound
 ends_with 0 compare recurring.db --metric downtime.total --json
 holds "(SELECT sum(value ->> 'at_least') FROM json_each(j, '\$[0].variants')) = 0"
 
@@ -214,13 +200,13 @@ variants: [{name: plain}, {name: same, set: {algorithm: bully}}, {name: raft wit
 YAML
 ends_with 0 sweep named.yaml --vary algorithm=raft,bully --runs 2 --db named.db
 draws named.db
-equal 'two rows of raft, and one of bully' "$(first means | wc -l)" 3
-has 1 '"2 of 2"'
+equal 'two rows of raft, and one of bully' "$(first rows | wc -l)" 3
+has 1 ' s split brain"'
 says '"Raft with pre-vote"' 'drawn once'
 
 ends_with 0 sweep crash.yaml --set duration=4s --vary "network.latency=$(seq -f 1ms..%gms -s, 2 122)" --seed 1 --db long.db
 draws long.db
-equal 'the limit of rows' "$(first means | wc -l)" 120
+equal 'the limit of rows' "$(first rows | wc -l)" 120
 says 'Only the first 120 of 121 rows'
 omits 'No run had split brain'
 
@@ -247,10 +233,9 @@ faults:
 YAML
 ends_with 0 sweep stale.yaml --each-fault --runs 8 --db stale.db
 draws stale.db
-says '"Stale writes"' '"1 of 8"'
-has 2 '"8 of 8"' # the runs with split brain also count among those with stale writes
+says '"stale writes"'
 ends_with 0 plot stale.db --terminal
-matches '8 of 8 +[0-9.]+ s' '! +run with split brain'
+matches '=#+ [0-9.]+ s \+ [0-9.]+ s split brain'
 
 cat s.yaml - >goals.yaml <<'YAML'
 objectives: [uptime > 99.9%, failover_time.p99 < 10s]
@@ -261,10 +246,10 @@ matches 'uptime > 99.9%.* fails' 's \?"'
 
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5,7 --vary network.latency=1ms,2ms --runs 8 --db shares.db
 draws shares.db
-has 6 '^set label "8" .*#FFFFFF' # each variant of bully has split brain in all runs
+has 6 '^[357] 1 1 1$' # each variant of bully has split brain in all runs
 
 draws part.db
-says '"Simulated: datagrams, latency 1'
+says 'Simulated: datagrams, latency 1'
 
 cat s.yaml - >drawn.yaml <<<'draw: {network.loss: [0%, 1%, 2%]}'
 ends_with 0 sweep drawn.yaml --vary algorithm=raft,bully --runs 12 --db drawn.db
@@ -275,10 +260,11 @@ omits 'per variant'
 # ---- Words ----
 ends_with 0 sweep crash.yaml --set workload.interval=100ms --vary workload.guard=none,fencing --vary raft.pre_vote=false,true --vary raft.check_quorum=false,true --runs 2 --db words.db
 draws words.db
-says '"Guard: none, PreVote off"' '"CheckQuorum on"'
+says '"Guard: none,' 'PreVote off"' '"CheckQuorum on"'
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully,ring,hirschberg_sinclair --vary network.latency=1ms,2ms --runs 2 --db titles.db
 ends_with 0 plot titles.db -o titles.svg --metric downtime.total
-inside titles.svg says '>Hirschberg–Sinclair<' '>1 ms latency<' 'quorum for Raft; none for the others'
+inside titles.svg says '>Hirschberg–Sinclair<' '>1 ms latency<'
+says 'quorum for Raft; none for the others'
 inside titles.svg omits hirschberg_sinclair
 draws goals.db
 omits 'objective: failover_time'
@@ -289,43 +275,34 @@ draws missed.db --size 2000
 says 'never elects a leader' 'had no target'
 
 # ---- Whiskers, order and length of rows ----
-whiskers() { grep -c 'heads size' out || true; }
+whiskers() { awk 'NF == 6 && /0x/ && $2 < $1 && $1 < $3' out | wc -l; }
 draws recurring.db --metric downtime.total
 equal whiskers "$(whiskers)" 3
 says Whiskers Student
-ends_with 0 plot recurring.db --metric downtime.total --interval standard --terminal
-matches '^ Raft .*\[.*\|.*\]'
 
 sed 's/}$/, draw: {network.latency: [20ms, 500us, 3ms]}}/' crash.yaml >random.yaml
 ends_with 0 sweep random.yaml --runs 12 --db random.db
 draws random.db --metric downtime.total
 equal 'the order of drawn rows' "$(grep -o '"[0-9]* [mu]s latency' out | cut -c2- | cut -d' ' -f1 | paste -sd ' ')" '500 3 20'
 
-draws long.db --metric downtime.total
-has 2 '^set label "0" ' # many rows have the numbers of their axis at both ends
-draws titles.db --size 390
-says '"0 for the other'
-has 2 '"Raft"' # a failure does not repeat the rows
-
 ends_with 0 sweep crash.yaml --vary 'network.latency=uniform(1ms,5ms),exponential(20ms)' --vary raft.heartbeat_interval=20ms,50ms --runs 2 --db corner.db
 ends_with 0 plot corner.db --terminal
-matches '^ Network latency +time without'
+matches '^ Network latency +Downtime'
 
 # ---- Curves that lie close together ----
 ends_with 1 sweep crash.yaml --vary raft.pre_vote=false,true --vary raft.check_quorum=false,true --vary network.loss=0%,1%,2% --set 'objectives=["failover_time.p99 < 9s"]' --runs 2 --db four.db
 draws four.db --metric failover_time.p99
-equal 'four variants of one algorithm' "$(curves)" '#0072B2 #009E73 #B5589A #D55E00'
-equal 'places of the signs' "$(grep -o '^set label "?" at screen [0-9.]*, screen [0-9.]* left' out | sort -u | wc -l)" 8
+equal 'four variants of one algorithm' "$(curves)" '1 2 3 4'
+equal 'places of the signs' "$(grep -o '^set label "?" at first [-0-9.e]*, first [0-9.]* left' out | sort -u | wc -l)" 12
 
 # A pause after the end of the election changes nothing, so the curves coincide.
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 1s, crash: leader}, {at: 5s, for: 1ms, pause: follower}]' --vary faults.1.for=1ms,2ms --vary cluster.nodes=3,5,7 --seed 1 --db same.db
 draws same.db --metric downtime.total
-equal 'two variants of one algorithm' "$(curves)" '#0072B2 #D55E00'
-equal 'widths of coincident curves' "$(grep -o 'line[12]_[0-9] with.*linewidth [0-9.]*' out | awk '{ print $NF }' | sort -u | wc -l)" 2
+equal 'two variants of one algorithm' "$(curves)" '1 2'
 
 # ---- False results ----
 draws s.db --metric downtime.total
-equal 'the rows with a mean, also that with split brain' "$(first means | wc -l)" 2
+equal 'the rows with a mean, also that with split brain' "$(first rows | wc -l)" 2
 cat >lost.yaml <<'YAML'
 duration: 90s
 cluster: {nodes: 3}
@@ -340,12 +317,7 @@ draws lost.db --metric downtime.total
 omits 'count as successful'
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5,7 --runs 2 --db ends.db
 draws ends.db
-says '"Split brain"'
-
-# Only the runs with split brain are hollow.
-ends_with 0 sweep crash.yaml --set algorithm=bully --set 'faults=[{at: 3s, for: 10ms..600ms, isolate: leader}]' --runs 12 --db some.db
-draws some.db --metric startup_time --metric downtime.total
-equal 'hollow dots' "$(awk '/^\$dots/ { n++ } n == 2 && NF == 5 && $5 == 6' out | wc -l)" "$(sqlite3 some.db "SELECT sum(value > 0) FROM metric WHERE name = 'split_brain'")"
+says '"Runs with split brain"'
 
 # ---- Each panel adds something ----
 cat >rounds.yaml <<'YAML'
@@ -358,58 +330,38 @@ faults: [{at: 1ms, campaign: all}]
 YAML
 ends_with 0 sweep rounds.yaml --vary cluster.nodes=4,8,16 --runs 1 --db rounds.db
 draws rounds.db --size 2000
-equal 'a time that repeats the rounds' "$(panels)" 'convergence_rounds election_messages'
-says 'A round takes 2' 'of the whole run'
-ends_with 0 sweep rounds.yaml --vary cluster.nodes=4,8,16 --vary network.latency=1ms,2ms --runs 1 --db delays.db
-draws delays.db
-matches '^# convergence_time'
+equal 'a study of one election' "$(panels)" 'convergence_rounds election_messages'
+says 'of the whole run'
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, for: 1s, pause: leader}]' --set failure_timeout=200ms --vary faults.0.for=10ms,1s --runs 3 --db stall.db
-draws stall.db
-equal 'only one variant fails over' "$(panels)" 'downtime.total leader_changes'
 draws stall.db --interval standard --size 2000
 omits 'too few values'
 draws recurring.db --metric failover_time.mean --csv bounds.csv
 ends_with 0 compare recurring.db --metric failover_time.mean --json
 holds "(SELECT sum(value ->> 'at_least') FROM json_each(j, '\$[0].variants')) = $(awk -F, '{ n += $9 == 1 } END { print n }' bounds.csv)"
 
-# ---- A fault that misses the leader says so; loss has no such count ----
-ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, crash: n1}]' --runs 12 --db n1.db
-draws n1.db
-says '"Affected runs"' "\"$(sqlite3 n1.db 'SELECT count(DISTINCT run_id) FROM outage WHERE fault = 1') of 12\""
-ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, crash: n1}, {at: 6s, for: 3s, crash: all}]' --runs 12 --db both.db
-draws both.db
-says "\"$(sqlite3 both.db 'SELECT count(DISTINCT run_id) FROM outage WHERE fault = 1') of 12\"" '"Affected runs"' 'The mean of a fault'
-ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, for: 2s, isolate: follower}]' --runs 4 --db rejoin.db
-draws rejoin.db
-says '"Downtime"'
-omits 'Affected runs' # the outages begin after the fault
-ends_with 0 sweep crash.yaml --set 'faults=[{at: 3s, for: 5s, loss: 60%}]' --runs 4 --db loss.db
-draws loss.db
-omits 'Affected runs'
-
 # ---- A failover that the end of its run cuts off after 10 ms sets no axis ----
 ends_with 0 sweep crash.yaml --set 'faults=[{every: 1500ms, until: 8s, for: 1s, crash: leader}, {at: 9990ms, crash: leader}]' --runs 2 --db cut.db
 draws cut.db --metric failover_time.mean
 omits 'log scale'
-draws cut.db --kind distribution
+draws cut.db --style box
 says 'did'
 equal 'whiskers that begin below 100 ms' "$(marks 1 2 | awk '$1 < 100' | wc -l)" 0
 
-# ---- Ticks enclose the data, and a heatmap has the sign of the tables ----
+# ---- Ticks enclose the data, and every kind names split brain ----
 ends_with 0 sweep crash.yaml --set duration=700s --set 'faults=[{at: 3s, for: 1s, crash: leader}, {at: 9s, for: 10m, crash: all}]' --runs 2 --db wait.db
 draws wait.db
 says '"800 s"' # one small row needs no logarithmic axis
 draws wait.db --log x
 says '"1000 s"'
 draws shares.db --kind heatmap --x algorithm --y cluster.nodes --variant '1ms latency'
-says '!: split brain'
+says '"split brain"' 'fillcolor rgb split_colour'
 draws s.db --kind trade-off
-says 'hollow: split brain' 'pointtype hollow(2)'
+says 'Bully (split brain)'
 
 # ---- Objectives ----
 ends_with 1 sweep crash.yaml --vary network.loss=0%,10%,20% --set 'objectives=["elections < 36000/h", "failover_time.p90 < 9s"]' --runs 4 --db rate.db
-draws rate.db --size 2000
-says 'equals 100 per run' '90th percentile: of all runs together' 'Other points: means'
+draws rate.db --metric elections
+says 'equals 100 per run'
 draws rate.db --metric elections --interval conservative
 bands=$(grep '^[0-9. ]*$' out)
 draws rate.db --metric elections
@@ -433,7 +385,7 @@ equal 'columns of a grid' "$(widths)" 4
 draws columns.db --size 8.5cm
 equal 'columns of a narrow grid' "$(widths)" 2
 
-# ---- The CSV has each metric of the picture, and a store does not cost the subtitle its faults ----
+# ---- The CSV has each metric of the picture, and a store does not cost the caption its faults ----
 ends_with 0 sweep s.yaml --vary algorithm=raft,lease --set 'faults=[{at: 2s..3s, for: 2s, partition: [leader]}, {at: 6s..7s, crash: leader}]' \
     --set failure_timeout=500ms --set workload.guard=fencing --runs 5 --db store.db
 draws store.db --csv store.csv

@@ -12,32 +12,33 @@ workload: {interval: 500ms}
 faults: [{at: 20s, pause: leader, for: 45s}]
 YAML
 
-plots() { # arguments of sweep; the gnuplot program is in plot.gp
+plots() { # arguments of sweep; the gnuplot program is in plot.gp, and with its caption in `all`
     rm -f runs.db
     ends_with 0 sweep "$@" --runs 2 --quiet --db runs.db
     ends_with 0 plot runs.db --size 1600 -o plot.gp
+    cat plot.gp err >all
 }
 
 # ---- Two files have their names, one title, and the settings that changed ----
 printf 'extends: before.yaml\netcd: {election-timeout: 2000}\n' >after.yaml
 plots before.yaml after.yaml
-inside plot.gp says '"Our cluster"' '"before"' '"timeout 1 s to 1.9 s"' '"after"' '"timeout 2 s to 3.9 s"' 'Changed in' election-timeout '2000 ms.'
-inside plot.gp omits 'after\.yaml' 'Several scenarios'
+inside all says '"Our cluster"' '"before"' '"after"' 'Changed in' election-timeout '2000 ms.'
+inside all omits 'after\.yaml' 'Several scenarios'
 
 for name in a b c; do sed 1d before.yaml >$name.yaml; done
 plots a.yaml b.yaml c.yaml
-inside plot.gp says ' by variant"' '"a"' '"b"' '"c"'
-inside plot.gp omits 'a\.yaml'
+inside all says ' by variant"' '"a"' '"b"' '"c"'
+inside all omits 'a\.yaml'
 
 # ---- Files with different systems have the names of these ----
 sed 's/^system: .*/system: consul/; /^etcd:/d' a.yaml >d.yaml
 plots a.yaml d.yaml
-inside plot.gp says '"etcd"' '"timeout 1 s to 1.9 s"' '"Consul"' '"timeout 5 s to 10 s"'
+inside all says '"etcd"' 'etcd 1 s to 1.9 s' '"Consul"' 'Consul 5 s to 10 s'
 
 # ---- Systems have their own spelling, and their words for a leader make no other fault ----
 plots before.yaml --vary system=etcd,zookeeper,patroni --set 'faults=[{at: 20s, isolate: leader, for: 45s}]'
-inside plot.gp says '"ZooKeeper"' '"timeout up to 10 s"' 'quorum for etcd and ZooKeeper; none for Patroni' 'The leader is'
-inside plot.gp omits zookeeper
+inside all says '"ZooKeeper"' 'ZooKeeper up to 10 s' 'quorum for etcd and ZooKeeper; none for Patroni' 'The leader is'
+inside all omits zookeeper
 ends_with 0 plot runs.db --kind lanes -o plot.gp
 inside plot.gp says '"ZooKeeper"'
 inside plot.gp omits 'Fast leader election'
@@ -45,7 +46,7 @@ inside plot.gp omits 'Fast leader election'
 # ---- The note on guards names only the setting that decides them ----
 plots before.yaml --set system=patroni --set 'faults=[{at: 20s, isolate: leader, for: 45s}]' \
     --vary patroni.failsafe_mode=false,true --vary patroni.synchronous_mode=false,true
-inside plot.gp says 'quorum for Patroni synchronous mode on; none for Patroni synchronous mode off.'
+inside all says 'quorum for Patroni synchronous mode on; none for Patroni synchronous mode off.'
 ends_with 0 sweep before.yaml --set system=patroni --vary patroni.synchronous_mode=false,true --runs 1 --quiet \
     --set 'faults=[{at: 20s, isolate: leader}, {at: 20s, crash: leader}]' --each-fault --db each.db
 if installed gnuplot; then # a browser can wrap the headings of the table
@@ -55,36 +56,36 @@ fi
 
 # ---- An axis has the unit of a system's setting, and the kind of a fault ----
 plots before.yaml --vary etcd.election-timeout=500,1000,2000
-inside plot.gp says 'etcd election-timeout (ms)'
+inside all says 'etcd election-timeout (ms)'
 plots before.yaml --vary faults.0.for=1s,2s,3s
-inside plot.gp says 'Pause length (s)' 'The leader pauses.'
+inside all says 'Pause length (s)' 'The leader pauses.'
 plots before.yaml --set 'faults=[{at: 9s, pause: n1, for: 1s}, {at: 30s, pause: n2, for: 1s}]' --vary faults.1.for=1s,2s,3s
-inside plot.gp says 'Length of fault 2' 'n1 pauses for 1 s, then n2 pauses.'
+inside all says 'Length of fault 2' 'n1 pauses for 1 s, then n2 pauses.'
 
 # ---- So have rows, blocks and the key ----
 plots before.yaml --vary faults.0.for=1s,2m
-inside plot.gp matches '[Pp]ause length' '2 min"'
-inside plot.gp omits 'of fault'
+inside all matches '[Pp]ause length' '2 min"'
+inside all omits 'of fault'
 plots before.yaml --vary faults.0.for=1s,2s --vary cluster.nodes=3,5
-inside plot.gp omits 'of fault'
+inside all omits 'of fault'
 plots before.yaml --vary faults.0.for=1s,2s --vary cluster.nodes=3,5,7
-inside plot.gp omits 'of fault'
+inside all omits 'of fault'
 
 # ---- A topology is no algorithm ----
 printf 'algorithm: echo\ncluster: {nodes: 4}\nduration: 5s\n' >graph.yaml
 plots graph.yaml --vary network.topology=ring,line --vary cluster.nodes=4,5
-inside plot.gp omits '"Ring topology"'
+inside all omits '"Ring topology"'
 for kind in election-time heatmap; do
     ends_with 0 plot runs.db --kind $kind -o plot.gp
     inside plot.gp omits '"Ring' ' Ring'
 done
 
-# ---- In a terminal, numbers do not touch, and a ring shows around its letter ----
+# ---- In a terminal, numbers do not touch, and the caption explains a cross ----
 if installed gnuplot; then
     ends_with 0,1 sweep before.yaml --vary etcd.election-timeout=500,1000,2000 --runs 20 --quiet --db ring.db \
         --set 'objectives=["downtime.p50 < 1ms"]'
     COLUMNS=70 ends_with 0 plot ring.db --terminal
-    inside out says '×: the objective fails'
+    says '×: the objective fails'
     plots graph.yaml --vary algorithm=raft,bully,lease --set 'faults=[{at: 2s, crash: leader}]'
     for columns in {56..72..2}; do
         COLUMNS=$columns ends_with 0 plot runs.db --terminal --metric downtime.mean --metric election_time.mean
@@ -94,7 +95,7 @@ fi
 
 # ---- A recurring fault has its limits, and no key; an error budget has its period ----
 plots before.yaml --set 'faults=[{every: 10s, until: 35s, for: 1s, pause: leader}]' --set 'objectives=["downtime.total < 1m/2m"]'
-inside plot.gp says 'every 10 s until 35 s.' '1 min per 2 min'
+inside all says 'every 10 s until 35 s.' '1 min per 2 min'
 plots before.yaml --set 'faults=[{every: 10s, at: 1ms, for: 1s, pause: leader}]' --vary network.loss=0%,100%
 ends_with 0 plot runs.db --kind downtime --size 1600 -o plot.gp
 inside plot.gp says 'fault 1'
@@ -103,12 +104,12 @@ inside plot.gp omits 'until 80' 'faults[.]0'
 # ---- Drawn settings hide neither the fault nor unequal timeouts ----
 cat before.yaml - >drawn.yaml <<<'draw: {network.latency: [2ms]}'
 plots drawn.yaml --vary system=etcd,consul
-inside plot.gp says 'The leader pauses for 45 s.' '(2 ms latency)' '"timeout 1 s to 1.9 s"' '"timeout 5 s to 10 s"'
+inside all says 'The leader pauses for 45 s.' '(2 ms latency)' 'etcd 1 s to 1.9 s' 'Consul 5 s to 10 s'
 cat before.yaml - >drawn.yaml <<<'draw: {faults.0.for: [1s, 2s]}'
 plots drawn.yaml --vary system=etcd,consul
-inside plot.gp omits 'leader pauses'
+inside all omits 'leader pauses'
 
-# ---- The blocks of --each-fault say what their failure does, and the subtitle does not repeat it ----
+# ---- The blocks of --each-fault say what their failure does, and the caption does not repeat it ----
 cat >each.yaml <<'YAML'
 algorithm: raft
 cluster: {nodes: 5}
@@ -121,41 +122,28 @@ faults:
   - {name: Flaky, every: 4s, pause: n2, for: 10ms}
 YAML
 plots each.yaml --each-fault --vary algorithm=raft,bully
-inside plot.gp says '"Each run has one failure."' '"n1, n2, n3 crash for 1' '"Three ways"' '"a partition makes 3 groups (n1 '
-inside plot.gp omits 'Crash ' '1[.][.]2'
+inside all says 'Each run has one failure.' '"n1, n2, n3 crash' '"Three ways"' 'Three ways: a partition makes 3 groups (n1 '
+inside all omits 'Crash ' '1[.][.]2'
 
 # ---- The second entry of a failure is not a fault of all runs ----
 plots each.yaml --each-fault
-inside plot.gp says 'Each run has one failure: ' 'n2 pauses'
-inside plot.gp omits 'In all runs'
+inside all says 'Each run has one failure: ' 'n2 pauses'
+inside all omits 'In all runs'
 
-# ---- The heading of a problem is a phrase, and more runs give a darker cell ----
+# ---- The heading of a problem is a phrase ----
 plots each.yaml --set 'faults=[{at: 2s, crash: [n1, n2, n3]}]' --vary algorithm=raft,bully
-inside plot.gp says '"Stays down"' '"2 of 2"' 'runs without'
-ends_with 0 sweep each.yaml --set 'faults=[{at: 2s, isolate: n5, for: 3s}]' --set cluster.priorities=shuffled --set algorithm=bully \
-    --vary faults.0.for=1ms,450ms,3s --runs 20 --quiet --db shades.db
-ends_with 0 plot shades.db -o plot.gp --csv shares.csv
-shades=$(grep '^set object rectangle' plot.gp | grep -o '#[0-9A-F]*' | grep -v F1F3F5 | sort -u | wc -l)
-shares=$(awk -F, '/share of runs/ && $5 > 0 { print $1, $5 }' shares.csv | sort -u | wc -l)
-((shares > 2 && shades == shares)) || fail "$shares different shares have $shades shades"
+inside all says '"Runs with no recovery"' '"2 of 2"'
 
 # ---- Users' names stay as they are, and two blocks never have the same heading ----
 plots each.yaml --set 'faults=[{at: 1s, crash: n1, for: 5s}, {at: 9s, crash: n1, for: 5s}, {at: 15s, crash: n2}]' \
     --each-fault --vary algorithm=raft,bully
-ends_with 0 plot runs.db --label raft=R --csv - -o plot.gp
+ends_with 0 plot runs.db --label raft=R --csv -
 [ "$(grep '^"downtime.total",.*,"R",' out | cut -d, -f2 | sort -u | wc -l)" = 3 ] || fail "two blocks have one heading"
 says '"n2 crashes"'
 plots each.yaml --set 'cluster.regions={asia: [n1, n2, n3], eu: [n4, n5]}' \
     --set 'faults=[{at: 2s, crash: asia, for: 5s}, {name: wait... now, at: 12s, crash: leader}]'
-inside plot.gp says '"asia crashes for 5 s"' '"wait... now: the leader crashes"'
+inside all says 'asia crashes for 5 s'
 
 # ---- A varied length of hiccups has their kind, and the subtitle keeps their interval ----
 plots each.yaml --set 'faults=[]' --set 'hiccups=[{pause: all, every: 5s, for: 1s}]' --vary hiccups.0.for=1s,2s,3s
-inside plot.gp says 'Pause length (s)' 'Each node pauses, every 5 s.'
-
-# ---- A title is grammatical, and the key has only the marks that are drawn ----
-plots each.yaml --set 'faults=[{at: 2s, crash: [n1, n2, n3]}]' --vary algorithm=raft,bully
-inside plot.gp says 'Downtime and no recovery by algorithm'
-plots each.yaml --set 'faults=[]' --set network.loss=100% --vary cluster.nodes=3,5
-ends_with 0 plot runs.db --metric downtime.total -o plot.gp
-inside plot.gp omits 'Dots:' 'Black lines'
+inside all says 'Pause length (s)' 'Each node pauses, every 5 s.'

@@ -9,11 +9,11 @@ for sizes in --vary=cluster.nodes=3,5 --set=cluster.nodes=5; do
     ends_with 0 sweep lossy.yaml --vary network.loss=0%,30%,70% $sizes --runs 20 --replace
     ends_with 0 plot lossy.db -o lossy.gp
     inside lossy.gp matches 'label.*Downtime'
-    inside lossy.gp matches 'Downtime: no value in [0-9]+ of '
+    matches 'Downtime: no value in [0-9]+ of '
 done
 missing=$(sqlite3 lossy.db "SELECT count(*) - count(value) FROM metric WHERE name = 'downtime.total'")
 ends_with 0 plot lossy.db --metric downtime.total -o lossy.gp
-inside lossy.gp says "no value in $missing of"
+says "no value in $missing of"
 
 # A failure of --each-fault is one curve, also if the axis changes its entry.
 printf '%s\n' 'duration: 6s' 'algorithm: raft' 'cluster: {nodes: 3}' \

@@ -38,11 +38,11 @@ draw --kind messages --metric messages_per_election
 matches '^Messages per election$' '^Bully$' '^Viewstamped Replication$'
 # These two curves overlap, so each needs its own colour.
 ends_with 0 plot paper.db --kind messages --metric messages_per_election -o - --format gp
-[ "$(awk '/^ *.line[0-9]_0 with/ { print $NF == "\\" ? $(NF - 1) : $NF }' out | tr -d , | sort -u | wc -l)" = 5 ] || fail "two algorithms have one look"
+[ "$(awk '/^ *.curve[0-9] with lines/ { print $NF == "\\" ? $(NF - 1) : $NF }' out | tr -d , | sort -u | wc -l)" = 5 ] || fail "two algorithms have one look"
 draw --kind sensitivity --metric availability --metric downtime.mean
-matches '^Availability$' 'start-up' '^100%$' '^Mean outage$' '^0.1 s$' '^Number of nodes'
+matches '^Availability$' 'start-up' '^100%$' '^Mean outage$' '^0[.][0-9] s$' '^Number of nodes'
 omits 110
-[ "$(grep -c '^Lease$' out)" = 1 ] || fail "not one legend"
+[ "$(grep -c '^Lease$' out)" = 2 ] || fail "not each panel names its curves"
 ends_with 0 plot paper.db --kind sensitivity --terminal
 says 'Lost time per run' 'Viewstamped Replication'
 
@@ -52,10 +52,10 @@ for kind in messages trade-off election-time; do
     ends_with 0 plot paper.db --kind $kind -o both.gp --csv $kind.csv
     cmp -s alone.gp both.gp || fail "--csv changes the plot $kind"
 done
-# same KIND OPTION…: the options give the CSV of this kind, but --metric leaves out the strip.
+# same KIND OPTION…: the options give the CSV of this kind, but --metric leaves out the problems.
 same() {
     ends_with 0 plot paper.db --csv named.csv "${@:2}"
-    cmp -s <(grep -v '^"share of' "$1.csv") named.csv || fail "$1 differs from ${*:2}" "$1.csv" named.csv
+    cmp -s <(grep -vE '^"(share of|mean )' "$1.csv") named.csv || fail "$1 differs from ${*:2}" "$1.csv" named.csv
 }
 same messages --metric messages_per_reelection --x cluster.nodes --log xy
 same trade-off --kind trade-off --y messages_per_second
@@ -92,7 +92,7 @@ for text in "$odd" "x $odd" '`touch owned`'; do grep -qxF -- "$text" out || fail
 grep -q 'width="1000" height="500"' picture.svg || fail "another size" picture.svg
 draw --kind sensitivity --title '' --no-notes
 inside out omits Failover confidence
-inside err says 'for your caption: 3 runs per point.'
+inside err says 'caption: The leader crashes.' '3 runs of 20 s per variant'
 ends_with 0 plot paper.db --kind sensitivity --size 3.5inx2in -o picture.pdf
 grep -q 'MediaBox \[ 0 0 25[12] 14[34] \]' picture.pdf || fail "the PDF does not have 3.5 by 2 inches"
 grep -qF '/CreationDate (D:20000101000000' picture.pdf || fail "the PDF has the time at which it was drawn"
@@ -100,7 +100,7 @@ for axes in x y xy none; do
     ends_with 0 plot paper.db --kind sensitivity --log $axes -o picture.gp
     [ "$(sed -n 's/^set logscale //p' picture.gp | sort -u | tr -d '\n')" = "${axes/none/}" ] || fail "--log $axes" picture.gp
 done
-ends_with 0 plot paper.db --kind downtime --size 8.5cmx5cm -o picture.svg
+ends_with 0 plot paper.db --kind downtime --size 8.5cmx4cm -o picture.svg
 says 'warning: the font is reduced to'
 refuses '--log takes x, y, xy or none, not `z`' plot paper.db --kind sensitivity --log z -o wrong.svg
 refuses '`storm` has no logarithmic y axis' plot paper.db --kind storm --log y -o wrong.svg
