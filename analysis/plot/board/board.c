@@ -53,14 +53,6 @@ bool board_shows(const struct board *b, const struct board_panel *p, unsigned fa
     return false;
 }
 
-bool board_shows_facet(const struct board *b, const struct board_panel *p, unsigned facet)
-{
-    for (unsigned series = 0; series < b->series_count; series++)
-        if (board_shows(b, p, facet, series))
-            return true;
-    return false;
-}
-
 double board_usual_width(const struct board *b)
 {
     return b->has_curves ? curves_usual_width(b) : rows_usual_width(b);

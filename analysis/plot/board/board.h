@@ -121,7 +121,6 @@ bool cell_has_value(const struct board_cell *cell);
 /* Whether the panel has anything to show of a series in a facet. */
 bool board_shows(const struct board *b, const struct board_panel *p, unsigned facet,
                  unsigned series);
-bool board_shows_facet(const struct board *b, const struct board_panel *p, unsigned facet);
 
 /* The height of a guide at n. */
 double board_guide(unsigned guide, double n);

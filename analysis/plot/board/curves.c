@@ -35,8 +35,9 @@ static bool has_two_columns(const struct board *b, double width)
 static bool names_curves(const struct board *b, const struct sheet *s)
 {
     const double room = NAME_SHARE * s->width / (has_two_columns(b, s->width) ? 2 : 1);
-    bool suits = b->series_heading == NULL && b->series_count <= BOARD_ENDS_MAX && b->joins_points
-                 && (b->facet_count == 1 || (b->facet_count <= 3 && s->width >= WIDE - 2));
+    const bool has_one_row = b->facet_count == 1 || (b->facet_count <= 3 && s->width >= WIDE - 2);
+    const bool has_few = b->series_heading == NULL && b->series_count <= BOARD_ENDS_MAX;
+    bool suits = has_one_row && has_few && b->joins_points;
     for (unsigned i = 0; suits && i < b->series_count; i++) {
         const bool has_end
             = cell_has_value(board_cell(b, b->panels, b->facet_count - 1, i, b->x_count - 1));
@@ -75,8 +76,9 @@ static double write_key(const struct board *b, const struct sheet *s, double top
 
 static struct facet facet_of(const struct stack *k, const struct board_panel *p, unsigned index)
 {
+    const bool has_ends = index + 1 == k->board->facet_count && p->kind != PANEL_RATE;
     return (struct facet){k->board, k->sheet, p, index,
-                          .names_curves = k->names_curves && index + 1 == k->board->facet_count};
+                          .names_curves = k->names_curves && has_ends};
 }
 
 struct gutters {
@@ -97,6 +99,9 @@ static struct gutters gutters_of(const struct stack *k)
         }
         most.right = fmax(most.right, labels_width(&last));
     }
+    for (unsigned at = 0; at < board_cell_count(k->board); at += k->board->x_count)
+        if (k->panels->cells[at].state == CELL_NO_LEADER) /* its words stand left of the axis */
+            most.left = fmax(most.left, pen_width(k->sheet, k->board->no_leader, 0) + 0.6);
     return most;
 }
 
@@ -158,7 +163,8 @@ static double write_row(const struct stack *k, const struct board_panel *p, unsi
         has_numbers |= f.names_x;
         facet_write(&f);
     }
-    return top + height + (has_numbers ? facet_x_height(b, s, k->length) : pen_space(s, 0.7))
+    return top + height
+           + (has_numbers ? facet_x_height(b, s, k->length) : pen_space(s, k->rows > 1 ? 1.1 : 0.7))
            - (s->cells ? SHEET_LINE / 2 : 0);
 }
 

@@ -125,7 +125,10 @@ static void write_band(const struct facet *f, unsigned series, double y)
             pen_text(s, left, y, choices[i].text, own->colour, TYPE_RIGHT);
             return;
         }
-    pen_text(s, right, y, b->no_leader, own->colour, TYPE_LEFT);
+    if (right + pen_width(s, b->no_leader, TYPE_LEFT) <= f->area.right)
+        pen_text(s, right, y, b->no_leader, own->colour, TYPE_LEFT);
+    else if (f->names_y)
+        pen_text(s, left, y, b->no_leader, own->colour, TYPE_RIGHT);
 }
 
 /* ---- Axes ------------------------------------------------------------------------------------ */

@@ -183,11 +183,12 @@ static void explain_values(const struct board_reading *r, struct board_panel *p,
         runs = cell->runs > runs ? cell->runs : runs;
     }
     const bool is_mean = t->kind == ESTIMATE_MEAN && runs > 1;
-    const bool is_total = strstr(p->metric->name, ".total") != NULL;
     const bool is_wide = widest > (p->metric->unit == UNIT_RATIO ? 0 : VISIBLE_INTERVAL * highest);
-    const char *mean = !is_mean ? "" : is_total ? "mean per run" : "mean";
-    p->gloss = chart_words(r->chart, "%s%s%s", mean, is_mean && is_wide ? ", " : "",
-                           is_wide ? "95\u00a0% CI" : "");
+    p->gloss = "";
+    if (is_mean)
+        p->gloss = p->fill != NULL ? "mean per run" : "mean"; /* other titles say what it is per */
+    if (is_wide)
+        p->gloss = chart_words(r->chart, "%s%s95\u00a0%% CI", p->gloss, is_mean ? ", " : "");
     if (t->kind != ESTIMATE_MEAN)
         chart_note(r->chart, "%s: of all runs together.", p->title);
     if (widest > 0)

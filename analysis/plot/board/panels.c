@@ -81,46 +81,6 @@ static bool adds_cost(const struct board_reading *r, const struct points *p)
     return span_of(p).least > 0 && differs(r, p);
 }
 
-/* The time of a round, if the last panel has the rounds and the time is the same in all; or 0. */
-static double common_round(const struct board *b, const struct points *p)
-{
-    const struct board_panel *rounds = b->panel_count > 0 ? &b->panels[b->panel_count - 1] : NULL;
-    double first = 0;
-    if (rounds == NULL || strcmp(rounds->metric->name, "convergence_rounds") != 0)
-        return 0;
-    for (size_t i = 0; i < p->table.count; i++) {
-        if (!points_have_value(p, i) || p->table.rows[i].estimate == 0)
-            continue;
-        const double own = p->table.rows[i].estimate / rounds->cells[i].value;
-        first = first == 0 ? own : first;
-        if (isnan(own) || fabs(own / first - 1) > 1e-6)
-            return 0;
-    }
-    return first;
-}
-
-/* A time that only repeats the rounds, or that is always the same, needs only a sentence. */
-static bool election_differs(const struct board_reading *r, const struct points *p)
-{
-    const struct span span = span_of(p);
-    if (p->table.metric->unit != UNIT_SECONDS)
-        return true;
-    if (span.most >= DIFFERENCE * span.least) {
-        const double round_time = common_round(r->board, p);
-        if (round_time > 0)
-            chart_note(r->chart, "A round takes %s.", phrase_seconds(round_time).text);
-        return round_time == 0;
-    }
-    if (isinf(span.least))
-        return false;
-    const struct phrase least = phrase_seconds(span.least), most = phrase_seconds(span.most);
-    if (strcmp(least.text, most.text) == 0)
-        chart_note(r->chart, "The election takes %s.", least.text);
-    else
-        chart_note(r->chart, "The election takes %s to %s.", least.text, most.text);
-    return false;
-}
-
 /* ---- Adding ---------------------------------------------------------------------------------- */
 
 static bool has_metric(const struct board *b, uint32_t metric)
@@ -186,7 +146,7 @@ static bool add_main(const struct board_reading *r)
 static bool add_costs(const struct board_reading *r, unsigned most)
 {
     const struct study *study = &r->plan->runs->contenders->study;
-    panel_test *test = study->kind == STUDY_OF_ELECTION ? election_differs : differs;
+    panel_test *test = study->kind == STUDY_OF_ELECTION ? always : differs;
     bool good = true;
     for (unsigned i = 0; good && i < study->costs.count && r->board->panel_count < most; i++)
         good = add_if(r, metric_of(study->costs.texts[i]), test);

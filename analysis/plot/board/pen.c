@@ -70,11 +70,6 @@ double pen_space(const struct sheet *s, double height)
     return s->cells ? round(height / SHEET_LINE) * SHEET_LINE : height;
 }
 
-static bool draws_shapes(const struct sheet *s)
-{
-    return s->out != NULL && !s->cells;
-}
-
 void pen_line(const struct sheet *s, struct area ends, const char *style)
 {
     if (s->out == NULL)
@@ -90,18 +85,8 @@ void pen_line(const struct sheet *s, struct area ends, const char *style)
 
 void pen_rule(const struct sheet *s, struct area ends, const char *colour)
 {
-    if (draws_shapes(s))
+    if (!s->cells)
         pen_line(s, ends, phrase_format("linewidth 0.8 linecolor rgb '%s'", colour).text);
-}
-
-void pen_box(const struct sheet *s, struct area box, const char *colour)
-{
-    if (draws_shapes(s))
-        fprintf(s->out,
-                "set object rectangle from %s to %s behind noclip fillstyle solid noborder "
-                "fillcolor rgb '%s'\n",
-                sheet_place(s, box.left, box.top).text, sheet_place(s, box.right, box.bottom).text,
-                colour);
 }
 
 /* By its name, so that the user can change it at the top of an exported script. */

@@ -1,5 +1,5 @@
 /* The texts and shapes of a board, at places of its sheet. A sheet that only measures gets none of
- * them, and a terminal no rules or areas. Colours are "#RRGGBB". */
+ * them, and a terminal no rules. Colours are "#RRGGBB". */
 #ifndef CONCLAVE_PLOT_BOARD_PEN_H
 #define CONCLAVE_PLOT_BOARD_PEN_H
 
@@ -31,7 +31,7 @@ double pen_space(const struct sheet *s, double height);
 /* A line from the top left to the bottom right; `style` is in gnuplot's words. */
 void pen_line(const struct sheet *s, struct area ends, const char *style);
 void pen_rule(const struct sheet *s, struct area ends, const char *colour);
-void pen_box(const struct sheet *s, struct area box, const char *colour);
+
 /* gnuplot's words for a colour, and for the symbol and the line of a series. */
 struct phrase pen_colour(const char *colour);
 struct phrase pen_marker(const struct sheet *s, const struct board_series *series, double size);

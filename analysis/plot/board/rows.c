@@ -43,13 +43,17 @@ struct bar {
     struct phrase hazard; /* in red, after the value */
 };
 
-/* Whether an earlier row of the same block has a red bar, which then has the name. */
-static bool follows_red_bar(const struct board *b, unsigned at)
+/* In a block with more than two such red bars, the first one has the name for all. */
+static bool shares_name(const struct board *b, unsigned at)
 {
-    for (unsigned other = at % b->facet_count; other < at; other += b->facet_count)
-        if (b->hazards[other].time > 0 && strcmp(b->hazards[other].name, b->hazards[at].name) == 0)
-            return true;
-    return false;
+    unsigned earlier = 0, all = 0;
+    for (unsigned other = at % b->facet_count; other < board_cell_count(b); other += b->facet_count)
+        if (b->hazards[other].time > 0
+            && strcmp(b->hazards[other].name, b->hazards[at].name) == 0) {
+            earlier += other < at;
+            all++;
+        }
+    return earlier > 0 && all > 2;
 }
 
 /* Only the first panel shows what is unsafe. */
@@ -59,10 +63,10 @@ static struct bar bar_of(const struct board *b, const struct board_panel *p, uns
     struct bar bar = {&p->cells[at], .end = p->cells[at].value};
     if (p->adds_split_brain && hazard->time > 0 && cell_has_value(bar.cell)) {
         bar.end += hazard->time;
-        bar.hazard = follows_red_bar(b, at) ? phrase_format("+ %s", hazard->text)
-                                            : phrase_format("+ %s %s", hazard->text, hazard->name);
+        bar.hazard = shares_name(b, at) ? phrase_format("+ %s", hazard->text)
+                                        : phrase_format("+ %s %s", hazard->text, hazard->name);
     } else if (p == b->panels && hazard->name != NULL) {
-        bar.hazard = phrase_format("%s", hazard->name);
+        bar.hazard = phrase_format("+ %s", hazard->name);
     }
     bar.reach = fmax(bar.end, bar.cell->high);
     if (bar.reach > NEAR_LIMIT * bar.cell->limit)
@@ -288,8 +292,7 @@ static void write_texts(const struct table_part *t, const struct column *c, cons
     const struct board_cell *cell = bar.cell;
     const double x = cell_has_value(cell) ? ruler_clip(&c->ruler, bar.reach) : c->ruler.from;
     const double y = middle_of(t, row);
-    const double offsets[]
-        = {WORD_GAP, 2 * WORD_GAP + pen_width(s, cell->text, type_of(cell)) - 0.15};
+    const double offsets[] = {WORD_GAP, 2 * WORD_GAP + pen_width(s, cell->text, type_of(cell))};
     struct phrase places[2];
     for (unsigned i = 0; i < 2; i++)
         places[i] = phrase_format("%.9g, %.2f offset screen %.4f, 0", x, y, offsets[i] / s->width);

@@ -48,8 +48,8 @@ static void state_choice(const struct board_reading *r)
         chart_note(chart, "%s.", chart->title);
     if (r->board->has_curves)
         chart_note(chart, "A ring marks the choice.");
-    if (r->plan->shows_timeouts && v->has_rates && v->too_short != GROUP_NONE
-        && v->too_short != choice && r->request->title == NULL)
+    const bool beats_shorter = v->too_short != GROUP_NONE && v->too_short != choice;
+    if (r->plan->shows_timeouts && beats_shorter && r->request->title == NULL)
         chart->reason
             = chart_words(chart, "Shortest timeout with estimated false failovers below %s",
                           rate_limit_words(v->checks.objectives[choice].rate_limit).text);

@@ -497,13 +497,6 @@ static const char *fault_briefly(const struct model *m, const struct fault_spec 
     return with_times ? with_limits(m, f, what, occurrences_end(m->s, f) < m->s->duration) : what;
 }
 
-const char *model_fault_briefly(struct arena *arena, const struct scenario *scenario,
-                                uint32_t entry, bool with_times)
-{
-    const struct model m = {scenario, scenario_tree(scenario), .arena = arena, .is_brief = true};
-    return fault_briefly(&m, &scenario->faults[entry], with_times);
-}
-
 static const char *few_faults(const struct model *m, unsigned untimed)
 {
     const char *text = "";

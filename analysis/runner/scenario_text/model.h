@@ -20,9 +20,6 @@ const char *model_fault(struct arena *arena, const struct scenario *scenario,
  * "whenever any node leads, ". "" if the entry has no `when`. */
 const char *model_fault_trigger(struct arena *arena, const struct scenario *scenario,
                                 uint32_t entry);
-/* This entry of `faults:` as the subtitle of a plot has it: "the leader crashes for 20 s". */
-const char *model_fault_briefly(struct arena *arena, const struct scenario *scenario,
-                                uint32_t entry, bool with_times);
 /* Whether the value of this kind is a quantity, as that of `loss` or `latency`. */
 bool model_fault_has_value(const struct fault_kind *kind);
 

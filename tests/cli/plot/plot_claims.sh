@@ -23,7 +23,7 @@ for kind in overview sensitivity downtime trade-off heatmap; do
     inside plot.gp matches '^set label.*split brain'
 done
 draws late.db --csv late.csv
-inside plot.gp says '"split brain (late write)"'
+inside plot.gp says '"+ split brain (late write)"'
 drawn=$(awk -F, '/^"share of runs with split brain"/ { sum += $5 * $8 } END { print sum }' late.csv)
 [ "$drawn" = "$(sqlite3 late.db "SELECT count(*) FROM metric WHERE name = 'split_brain' AND value > 0")" ] || fail "$drawn runs" late.csv
 
@@ -31,7 +31,7 @@ drawn=$(awk -F, '/^"share of runs with split brain"/ { sum += $5 * $8 } END { pr
 for kind in heatmap distribution; do
     draws late.db --kind $kind --metric lost_writes
     inside plot.gp says 'no value'
-    inside plot.gp omits '[" ]none'
+    inside plot.gp omits '"none|: none'
 done
 cat >isolation.yaml <<'YAML'
 algorithm: raft

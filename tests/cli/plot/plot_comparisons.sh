@@ -70,7 +70,7 @@ faults:
 YAML
 ends_with 0 sweep writes.yaml "${all[@]}" --each-fault --db fenced.db
 draws fenced.db --size 830
-inside plot.gp says '"lost writes"' 'not measured in all variants'
+inside plot.gp says '"+ lost writes"' 'not measured in all variants'
 draws fenced.db --metric write_outage.total
 inside plot.gp says 'Lost writes were not measured in all variants'
 ends_with 0 sweep writes.yaml "${all[@]}" --vary cluster.nodes=3,5 --db sizes.db
@@ -85,7 +85,7 @@ inside plot.gp says 'not measured'
 # ---- A late write without an overlap has no length ----
 ends_with 0 sweep writes.yaml "${all[@]}" --each-fault --set workload.guard=none --db late.db
 draws late.db --size 1200 --variant raft --variant lease
-inside plot.gp matches '"split brain .late write.".*#A81C0C' # the paused Raft leader
+inside plot.gp matches '". split brain .late write.".*#A81C0C' # the paused Raft leader
 
 # ---- Bold text in an SVG has the fonts of the other text ----
 if installed gnuplot; then

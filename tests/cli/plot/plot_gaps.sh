@@ -16,7 +16,7 @@ at_least='\342\211\245'
 # The first timeout is tested, the second one elects its first leader after the crash, and the third one never does.
 ends_with 0 sweep s.yaml --vary raft.election_timeout=1s..2s,6s..9s,20s..40s --vary cluster.nodes=3,5 --seeds 1..4 --db late.db
 draws late.db --kind heatmap --csv cells.csv
-says 'The crash at 5 s had no target in 16 of 24 runs, because no' 'no leader in any run'
+says 'The crash at 5 s had no target in 16 of 24 runs,' 'because no leader existed yet.' 'no leader in any run'
 [ "$(grep -c '"no leader" "" "" 1$' out)" = 2 ] && [ "$(grep -c '†" "†" "" 0$' out)" = 2 ] || fail "the cells lack their marks"
 inside cells.csv matches 'at_least,untested_runs$' '"1s..2s",0,0$' '"6s..9s",0,4$'
 draws late.db --kind sensitivity --x cluster.nodes

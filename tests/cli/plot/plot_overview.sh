@@ -233,7 +233,7 @@ faults:
 YAML
 ends_with 0 sweep stale.yaml --each-fault --runs 8 --db stale.db
 draws stale.db
-says '"stale writes"'
+says '"+ stale writes"'
 ends_with 0 plot stale.db --terminal
 matches '=#+ [0-9.]+ s \+ [0-9.]+ s split brain'
 

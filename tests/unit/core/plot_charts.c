@@ -269,7 +269,7 @@ Test(plot_charts, a_percentile_is_that_of_the_table)
                                 ELECTION(1, 2, "crash", "won", 0, 0, 2000000000)
                                     ELECTION(1, 3, "crash", "open", 0, 59990000000, NULL));
     struct chart chart = plot_chart("election-time", d, &plain);
-    cr_expect_str_eq(chart.legend[0].text, "v: p50 ≥ 1 s; 1\u00a0did\u00a0not\u00a0end");
+    expect_holds(chart.notes, "v: p50 ≥ 1 s; 1\u00a0did\u00a0not\u00a0end");
     chart_free(&chart);
     chart = plot_chart("trade-off", d,
                        &(struct plot_request){.x = "election_time.p50", .y = "election_time.p50"});
@@ -422,7 +422,7 @@ Test(plot_charts, an_election_that_took_no_time_is_told_as_it_was)
         1, 1, "crash", "won", 0, 7, 7) ELECTION(1, 2, "crash", "won", 0, 1000, 1500));
     struct chart chart = plot_chart("election-time", d, &plain);
     cr_expect_str_eq(chart.csv_text, CSV_OF_RUN_VALUES "\n\"v\",1,0,0\n\"v\",1,5e-07,0\n");
-    expect_holds(chart.legend[0].text, "v: p50 0 s");
+    expect_holds(chart.notes, "v: p50 0 s");
     chart_free(&chart);
     database_close(d);
     d = plot_database(RUN_ROW(1, "v", 3, "{}") ELECTION(1, 1, "crash", "won", 0, 7, 7));

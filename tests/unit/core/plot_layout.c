@@ -126,8 +126,7 @@ Test(plot_layout, each_curve_is_named_at_its_end_even_if_another_one_hides_it)
     const char *program = builder_close(&b);
     const char *a = strstr(program, "label \"a\""), *c = strstr(program, "label \"c\"");
     cr_assert(a != NULL && c != NULL);
-    cr_expect_neq(strtod(strstr(a, ", screen ") + 9, NULL),
-                  strtod(strstr(c, ", screen ") + 9, NULL));
+    cr_expect_neq(strtod(strstr(a, ", first ") + 8, NULL), strtod(strstr(c, ", first ") + 8, NULL));
     cr_expect_str_eq(chart.panels->board->panels->title, "Lost time per run");
     chart_free(&chart);
     database_close(d);
