@@ -8,6 +8,7 @@
 #include "analysis/store/stored_scenario.h"
 #include "analysis/variants/captions.h"
 #include "analysis/variants/guards.h"
+#include "scenarios/language/advice/advice.h"
 
 #define NAMED_MAX 5u /* more designs get only the range of their timeouts */
 
@@ -175,7 +176,10 @@ void fairness_note(struct chart *chart, const struct plot_runs *runs)
     fairness_note_timeouts(chart, runs);
     if (why != NULL)
         chart_note(chart, "%s", why);
-    if (why != NULL && chart->caution_count == before)
+    bool is_told = chart->caution_count > before;
+    for (unsigned i = 0; i < handicaps->count; i++)
+        is_told &= strcmp(handicaps->all[i].kind->name, "unequal_timeouts") == 0;
+    if (why != NULL && !is_told)
         chart_caution(chart, handicaps_opening(handicaps, runs->groups, &chart->arena));
     for (const struct plot_run *run = runs->runs; run < runs->runs + runs->count; run++)
         if (run->unmeasured_losses)

@@ -103,6 +103,12 @@ struct strips *strips_begin(struct database *database, struct plot_runs *runs,
     const int64_t seed = s->run_count > 1 ? wanted_seed(runs, request) : shown->run->seed;
     if (!describe_setup(database, s, runs, seed, failure))
         return NULL;
+    /* With one run, no lane may have its name, which also says whether it ended early. */
+    if (runs_max == 1 && (runs->series_count > 1 || shown->run->ended_early))
+        chart->omission = chart_words(chart, "Only %s", shown->name);
+    else if (is_part)
+        chart->omission
+            = chart_words(chart, "Only %u of %u variants", s->run_count, runs->series_count);
     if (!s->is_observed)
         chart_note(chart, "%s, seed %lld%s.", runs_max == 1 ? shown->name : subject,
                    (long long) seed, is_part ? part.text : "");

@@ -99,9 +99,6 @@ static struct gutters gutters_of(const struct stack *k)
         }
         most.right = fmax(most.right, labels_width(&last));
     }
-    for (unsigned at = 0; at < board_cell_count(k->board); at += k->board->x_count)
-        if (k->panels->cells[at].state == CELL_NO_LEADER) /* its words stand left of the axis */
-            most.left = fmax(most.left, pen_width(k->sheet, k->board->no_leader, 0) + 0.6);
     return most;
 }
 

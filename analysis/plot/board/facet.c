@@ -96,14 +96,23 @@ double facet_least_height(const struct facet *f)
     return height + room_for_signs(f);
 }
 
-/* They stand above the axis, and no line joins them. */
+/* Their crosses stand above the axis, and no line joins them. A series that has only such points
+ * gets only the words. */
 static void write_band(const struct facet *f, unsigned series, double y)
 {
     const struct board *b = f->board;
     const struct sheet *s = f->sheet;
     const struct board_series *own = &b->series[series];
-    double left = INFINITY, right = 0;
+    bool has_others = false, has_any = false;
     for (unsigned x = 0; x < b->x_count; x++) {
+        const bool lacks_leader = cell_at(f, series, x)->state == CELL_NO_LEADER;
+        has_any |= lacks_leader && is_on_x(b, b->x.marks[x].at);
+        has_others |= !lacks_leader;
+    }
+    if (!has_any)
+        return;
+    double left = f->area.right, right = f->area.left;
+    for (unsigned x = 0; has_others && x < b->x_count; x++) {
         const double at = b->x.marks[x].at;
         if (cell_at(f, series, x)->state != CELL_NO_LEADER || !is_on_x(b, at))
             continue;
@@ -112,8 +121,6 @@ static void write_band(const struct facet *f, unsigned series, double y)
         left = fmin(left, x_of(f, at) - 0.9);
         right = fmax(right, x_of(f, at) + 0.9);
     }
-    if (left > right)
-        return;
     const char *name = b->series_heading == NULL ? own->name : "";
     const struct phrase choices[] = {
         phrase_format("%s%s%s", name, *name != '\0' ? " " : "", b->never_elects),
@@ -125,10 +132,7 @@ static void write_band(const struct facet *f, unsigned series, double y)
             pen_text(s, left, y, choices[i].text, own->colour, TYPE_RIGHT);
             return;
         }
-    if (right + pen_width(s, b->no_leader, TYPE_LEFT) <= f->area.right)
-        pen_text(s, right, y, b->no_leader, own->colour, TYPE_LEFT);
-    else if (f->names_y)
-        pen_text(s, left, y, b->no_leader, own->colour, TYPE_RIGHT);
+    pen_text(s, right, y, b->no_leader, own->colour, TYPE_LEFT);
 }
 
 /* ---- Axes ------------------------------------------------------------------------------------ */
@@ -210,8 +214,8 @@ static void write_axes(const struct facet *f)
             "transparent solid 0.08 noborder fillcolor rgb needless_colour\n",
             limit);
     if (f->names_y)
-        pen_text_at(s, phrase_format("graph 0, first %.9g offset 0.5, 0.5", limit), "too many",
-                    colour_mix(colours[COLOUR_SPURIOUS].fill, -0.25).text, TYPE_LEFT);
+        pen_text_at(s, phrase_format("graph 1, graph 1 offset -0.5, -0.6"), "too many",
+                    colour_mix(colours[COLOUR_SPURIOUS].fill, -0.25).text, TYPE_RIGHT);
 }
 
 /* ---- Data ------------------------------------------------------------------------------------ */

@@ -119,11 +119,17 @@ static bool has_room(const struct board *b)
     return b->panel_count < USUAL_PANELS && !b->is_bare;
 }
 
-/* The verdict judges whole variants, so a part of one has no rate. */
+/* The verdict judges whole variants, so a part of one has no rate. Without any false failover, the
+ * rates decide nothing. */
 static bool shows_rates(const struct board_reading *r)
 {
     const struct verdict *v = r->plan->runs->verdict;
-    return r->board->has_curves && !r->board->divides_variants && v != NULL && v->has_rates;
+    if (!r->board->has_curves || r->board->divides_variants || v == NULL || !v->has_rates)
+        return false;
+    for (uint32_t i = 0; i < v->count; i++)
+        if (rate_count(&v->facts[i].rate) > 0)
+            return true;
+    return false;
 }
 
 /* A shorter timeout buys a faster failover with more false ones, so a choice shows these two. */

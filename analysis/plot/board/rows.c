@@ -7,7 +7,7 @@
 
 #define PANEL_GAP 1.5
 #define WORD_GAP 0.5
-#define AXIS_MIN 5.0
+#define AXIS_MIN 4.0
 #define AXIS_USUAL 17.0
 #define STEPS_MAX 5u
 #define NAME_SHARE 0.3 /* of the sheet, for each of the two columns; longer names get more lines */
@@ -274,14 +274,17 @@ static void write_letters(const struct table_part *t, const struct column *c, st
                           double y)
 {
     const double cells = c->length / LETTERS_CELL;
-    char letters[256] = "";
-    const bool has_value = cell_has_value(bar.cell);
-    for (unsigned i = 0; has_value && i + 0.5 < cells * place_of(c, bar.end) && i < 255; i++)
-        letters[i] = i + 0.5 < cells * place_of(c, bar.cell->value) ? '=' : '#';
-    const struct phrase texts = phrase_format("%s %s", bar.cell->text, bar.hazard.text);
-    const double length = (double) (strlen(letters) + (*letters != '\0')) * LETTERS_CELL;
-    pen_text(t->sheet, c->left, y, letters, COLOUR_INK, TYPE_LEFT);
-    pen_text(t->sheet, c->left + length, y, texts.text, COLOUR_INK, TYPE_LEFT);
+    const unsigned length
+        = cell_has_value(bar.cell) ? (unsigned) lround(cells * place_of(c, bar.end)) : 0;
+    struct arena arena = {0};
+    char *letters = arena_array(&arena, length + 1, 1);
+    for (unsigned i = 0; i < length; i++)
+        letters[i] = i + 0.5 <= cells * place_of(c, bar.cell->value) ? '=' : '#';
+    pen_text(t->sheet, c->left, y,
+             arena_format(&arena, "%s%s%s %s", letters, length > 0 ? " " : "", bar.cell->text,
+                          bar.hazard.text),
+             COLOUR_INK, TYPE_LEFT);
+    arena_free(&arena);
 }
 
 /* The texts of a row, and its marks that are no data. */

@@ -20,7 +20,7 @@ pause=(calm.yaml --set 'faults=[{at: 5s, for: 5s, isolate: leader}]' --vary 'alg
 ends_with 0 sweep "${pause[@]}"
 says 'To make it safer, try --set workload.guard=fencing.'
 ends_with 0 plot guard.db -o guard.gp
-inside guard.gp says 'quorum for Raft'
+says 'quorum for Raft'
 ends_with 0 sweep "${pause[@]}" --set workload.guard=none
 omits 'guard. differs'
 

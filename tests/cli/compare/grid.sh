@@ -38,7 +38,8 @@ if installed gnuplot; then
     ends_with 0 plot loss.db --metric failover_time.p50 -o loss.svg
     omits 'too few values'
     inside err says 'may be unfair to lease'
-    inside loss.svg omits 'unfair' 'conclave compare'
+    inside loss.svg says 'may be unfair'
+    inside loss.svg omits 'conclave compare'
 fi
 
 # Settings of one algorithm form a grid, too. Expectations need the table.

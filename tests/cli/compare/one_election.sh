@@ -51,7 +51,7 @@ holds "j ->> '\$[0].metric' = 'election_messages' AND j ->> '\$[1].metric' = 'do
 ends_with 0 plot sizes.db --csv sizes.csv
 [ "$(csv_metrics sizes.csv)" = "election_messages convergence_rounds" ] || fail "the CSV has $(csv_metrics sizes.csv)"
 draws sizes.db --x cluster.nodes
-says 'Election messages' 'Convergence rounds' 'A round takes 1 ms' "$n_log_n"
+says 'Election messages' 'Convergence rounds' "$n_log_n"
 omits 'Convergence time' 'owntime' 'Unequal timeouts'
 draws sizes.db --kind messages
 says 'Election messages' "$n_log_n"
@@ -79,7 +79,7 @@ parted='faults=[{at: 0s, for: 250ms, partition: [[n1, n2]]}, {at: 1ms, campaign:
 sweeps parted.db manual.yaml --vary algorithm=bully,ring --set "$parted"
 matches 'has split brain' 'bully .* 301 +301 ms +5/5$'
 draws parted.db
-says 'Election messages' '"Split brain"' '"5 of 5"'
+says 'Election messages' ' split brain"'
 
 # A lost leader, and runs without these metrics, keep the usual table.
 sweeps failover.db manual.yaml --vary algorithm=bully,ring --set "$failover"

@@ -43,11 +43,11 @@ draws s.db --metric downtime.total --interval standard --csv s.csv
 equal 'the bar' "$(awk -F, '/0%.* 5 nodes","Raft",0.001,/ { print int(1000 * ($(NF - 3) - $(NF - 5))) + 1 }' s.csv)" "$margin"
 
 # ---- Panels ----
-for kind in overview:4 sensitivity:4 messages:6; do
+for kind in overview:8 sensitivity:8 messages:12; do
     draws s.db --kind "${kind%:*}"
-    has "${kind#*:}" '^.curve2 <<' # bully has a curve in each facet
-    has 1 '"Bully".* left ' # in the key; the strip's names are right-aligned
-    has 2 '"Split brain"' # for each row of facets
+    has "${kind#*:}" '^.curve2 <<' # bully has a curve in each facet of both panels
+    has 1 '"Bully (split brain)"' # in the key
+    has 1 '"Runs with split brain"'
 done
 draws s.db
 # The first row is that of 0% loss, and the second column that of 5 nodes.
@@ -55,7 +55,7 @@ equal 'the first point of the second facet' "$(awk '/^.curve1 <</ && ++facet == 
 draws s.db --metric leader_changes --metric elections --y-range 0..7 --y-range 0..9
 equal 'the ranges of the facets' "$(sed -n 's/^set yrange .0:\(.\).$/\1/p' out | paste -sd ' ')" '7 7 7 7 9 9 9 9'
 draws s.db --series network.latency --x cluster.nodes
-has 4 '^.curve3 <<' # one in each facet
+has 8 '^.curve3 <<' # one in each facet of both panels
 ends_with 0 report s.db -o s.html
 equal 'the beginning of the report' "$(grep -o '<figure>\|<table class="[a-z]*"' s.html | sed -n 1,2p | paste -sd ' ')" '<figure> <table class="blocks"'
 
@@ -68,7 +68,7 @@ ends_with 0 compare many.db --all --metric downtime.total
 has 18 '^  *6ms '
 draws many.db
 has 6 '^# downtime.total'
-matches '4 nodes.*--variant.* 72 variants'
+matches 'Only for 4 nodes.*--variant' '72'
 draws many.db --y cluster.nodes
 says '"3 nodes"' '"4 nodes"' '"5 nodes"'
 
@@ -100,4 +100,4 @@ ends_with 0 sweep s.yaml --runs 8 --set 'faults=[]' --vary network.loss=0%,1%,2%
     --vary raft.election_timeout=3s..8s,6s..9s --db late.db
 matches '^  3s..8s +0% +0 s, no leader in [1-7] run' '^  6s..9s +0% +no leader +no leader'
 draws late.db
-says '"no leader"' '"Stays down"' '"runs without recovery, out of '
+says 'never elects a leader"' '"Runs with no recovery"'

@@ -31,7 +31,7 @@ drawn=$(awk -F, '/^"share of runs with split brain"/ { sum += $5 * $8 } END { pr
 for kind in heatmap distribution; do
     draws late.db --kind $kind --metric lost_writes
     inside plot.gp says 'no value'
-    inside plot.gp omits '"none|: none'
+    inside plot.gp omits '"none|none in'
 done
 cat >isolation.yaml <<'YAML'
 algorithm: raft

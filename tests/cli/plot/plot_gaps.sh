@@ -20,8 +20,8 @@ says 'The crash at 5 s had no target in 16 of 24 runs,' 'because no leader exist
 [ "$(grep -c '"no leader" "" "" 1$' out)" = 2 ] && [ "$(grep -c '†" "†" "" 0$' out)" = 2 ] || fail "the cells lack their marks"
 inside cells.csv matches 'at_least,untested_runs$' '"1s..2s",0,0$' '"6s..9s",0,4$'
 draws late.db --kind sensitivity --x cluster.nodes
-says ': not fully tested' '"no leader"' 'no target in 16 of 24 runs'
-[ "$(grep -c '^set label ".*342.200.240"' out)" = 2 ] && [ "$(grep -c '^set label ".303.227" at first' out)" = 2 ] || fail "the points lack their marks"
+says ': not fully tested' '"never elects a leader"' 'no target in 16 of 24 runs'
+[ "$(grep -c '^set label ".*342.200.240"' out)" = 2 ] || fail "the points lack their marks"
 draws late.db --kind downtime
 says '(not fully tested): none in' 'no target in 16 of 24 runs'
 draws late.db --kind trade-off --csv points.csv
@@ -42,7 +42,7 @@ inside longest.csv matches '"",2,7,.*,1,0$' '"",3,.*,0,0$'
 
 needs gnuplot
 ends_with 0 plot late.db --kind sensitivity --x cluster.nodes --terminal
-matches ' x +x '
+says 'never elects a leader'
 ends_with 0 report down.db -o down.html
 sed -n 's/.*alt="Outage durations[^>]*base64,\([^"]*\)".*/\1/p' down.html | base64 -d >outages.svg
 inside outages.svg says '≥ 7 s'

@@ -235,7 +235,7 @@ ends_with 0 sweep stale.yaml --each-fault --runs 8 --db stale.db
 draws stale.db
 says '"+ stale writes"'
 ends_with 0 plot stale.db --terminal
-matches '=#+ [0-9.]+ s \+ [0-9.]+ s split brain'
+matches '#+ [0-9.]+ s \+ [0-9.]+ s split brain'
 
 cat s.yaml - >goals.yaml <<'YAML'
 objectives: [uptime > 99.9%, failover_time.p99 < 10s]

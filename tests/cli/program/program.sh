@@ -38,7 +38,7 @@ for example in "${examples[@]}"; do
 done
 
 # ---- Its database can be drawn without the program ----
-ends_with 0 plot correct.db -o correct.gp && inside correct.gp says ' nodes, 10 runs.'
+ends_with 0 plot correct.db -o correct.gp && says ' nodes, 10 runs.'
 if installed gnuplot; then
     ends_with 0 report correct.db -o correct.html && inside err omits 'needs the algorithm'
     inside correct.html says '<code>--program</code>'

@@ -115,7 +115,7 @@ ends_with 0 replay text.db 1
 ends_with 0 compare text.db --format markdown
 says '| &lt;b>a\|"b", (\`touch x\`) %s\\ |'
 ends_with 0 plot text.db --csv text.csv --terminal
-says "$name"
+says "${name% x*}" "x${name#* x}" # on two lines
 inside text.csv omits '^"?=1'
 ends_with 0 timeline text.db 1 --from 0s --to 20s -o run.svg
 inside run.svg omits '<b>'
@@ -126,9 +126,10 @@ says "$name"
 # ---- The picture and the report ----
 needs gnuplot
 ends_with 0 plot three.db -o three.svg --label raft=Raft
-inside three.svg says '>leader cut off<' '>Raft<' '>Split brain<' '>8 of 8<' 'Each run has one failure.' '>the leader is isolated for ' '8 runs of' 'quorum for Raft'
+inside three.svg says '>leader cut off<' '>Raft<' ' s split brain<' 'Each run has one failure; '
+says 'the leader is isolated for ' '8 runs of' 'quorum for Raft'
 ends_with 0 plot three.db -o panels.svg --metric downtime.total --metric leader_changes
-inside panels.svg says '>Leader changes<' '>run with split brain'
+inside panels.svg says '>Leader changes' ' s split brain<'
 ends_with 0 plot text.db -o text.svg
 inside text.svg omits '<b>'
 ends_with 0 report text.db -o text.html
