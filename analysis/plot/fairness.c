@@ -176,10 +176,16 @@ void fairness_note(struct chart *chart, const struct plot_runs *runs)
     fairness_note_timeouts(chart, runs);
     if (why != NULL)
         chart_note(chart, "%s", why);
-    bool is_told = chart->caution_count > before;
+    bool is_of_timeouts = true;
     for (unsigned i = 0; i < handicaps->count; i++)
-        is_told &= strcmp(handicaps->all[i].kind->name, "unequal_timeouts") == 0;
-    if (why != NULL && !is_told)
+        is_of_timeouts &= strcmp(handicaps->all[i].kind->name, "unequal_timeouts") == 0;
+    const bool is_told = is_of_timeouts && chart->caution_count > before;
+    const bool has_one_subject = handicaps->count == 1 && runs->several_algorithms;
+    if (why != NULL && has_one_subject && !is_of_timeouts)
+        chart_caution(chart,
+                      chart_words(chart, "The comparison may be unfair to %s",
+                                  caption_algorithm(&chart->arena, handicaps->all->algorithm)));
+    else if (why != NULL && !is_told)
         chart_caution(chart, handicaps_opening(handicaps, runs->groups, &chart->arena));
     for (const struct plot_run *run = runs->runs; run < runs->runs + runs->count; run++)
         if (run->unmeasured_losses)

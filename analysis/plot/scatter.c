@@ -33,13 +33,23 @@ static bool touch(const struct scatter *s, unsigned a, unsigned b)
            && distance(&s->y, s->points[a].y.estimate, s->points[b].y.estimate) < 0.045;
 }
 
+/* Whether the legend alone would not tell the points apart. */
 static bool needs_numbers(const struct scatter *s)
 {
     for (unsigned i = 0; i < s->count; i++)
         for (unsigned k = 0; k < i; k++)
-            if (touch(s, i, k) || s->points[i].look == s->points[k].look)
+            if (s->points[i].look == s->points[k].look)
                 return true;
     return s->count > CHART_COLOURS;
+}
+
+static bool any_touch(const struct scatter *s)
+{
+    for (unsigned i = 0; i < s->count; i++)
+        for (unsigned k = 0; k < i; k++)
+            if (touch(s, i, k))
+                return true;
+    return false;
 }
 
 /* Points that touch share a tag. */
@@ -114,7 +124,7 @@ void scatter_write(struct chart *chart, const struct scatter *s)
 {
     struct chart_panel *panel = chart_panel(chart);
     const bool numbered = !s->joined && needs_numbers(s);
-    const bool needs_legend = numbered || s->joined;
+    const bool needs_legend = numbered || s->joined || any_touch(s);
     unsigned series = 0;
     panel->x = s->x.axis;
     panel->y = s->y.axis;

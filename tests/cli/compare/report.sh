@@ -128,7 +128,7 @@ shown=$(sed -n '/<h2>The worst run/,/<h3>Elections over/p' "$work/many.html" | s
 [ "$(sqlite3 "$work/many.db" "SELECT count(*), min(seed), max(seed) FROM run WHERE id IN ($shown)")" = "12|$worst|$worst" ] || fail "the runs $shown do not have the seed $worst"
 
 lanes=$(sed -n '/<h2>The worst run/,$p' "$work/many.html" | sed -n '/<figure>/{p;q}' || true)
-[[ $lanes == *" of the 12 variants"* && $(sed 's/.*base64,\([^"]*\)".*/\1/' <<< "$lanes" | base64 -d) == *", seed $worst<"* ]] || fail "the lanes are not those of seed $worst"
+[[ $lanes == *" of the 12 variants"* && $lanes == *"per variant, seed $worst."* ]] || fail "the lanes are not those of seed $worst"
 
 "$conclave" sweep latency-storm --runs 60 --set duration=130s --vary raft.election_timeout=150ms..300ms,200ms..400ms --vary cluster.nodes=3,5,7,9 \
     --quiet --db "$work/storm.db" > "$work/log" 2>&1
