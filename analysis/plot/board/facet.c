@@ -316,7 +316,7 @@ static void write_plot(const struct facet *f)
 {
     const struct board *b = f->board;
     const struct ruler x = {b->x.from, b->x.to, .is_logarithmic = b->x.logarithmic};
-    bool has_points[CHART_LOOKS]; /* gnuplot warns of an empty block */
+    bool has_points[CHART_LOOKS] = {false}; /* gnuplot warns of an empty block */
     fprintf(f->sheet->out, "# %s: x, value, low, high\n", f->panel->name);
     for (unsigned i = 0; i < b->series_count; i++)
         has_points[i] = write_points(f, i);

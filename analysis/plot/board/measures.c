@@ -5,6 +5,7 @@
 #include "analysis/plot/board/reading.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/scale.h"
+#include "scenarios/language/text/ascii.h"
 #include "sim/observe/metric_traits.h"
 
 #define VISIBLE_INTERVAL 0.02 /* of the highest value */
@@ -185,10 +186,11 @@ static void explain_values(const struct board_reading *r, struct board_panel *p,
     const bool is_mean = t->kind == ESTIMATE_MEAN && runs > 1;
     const bool is_wide = widest > (p->metric->unit == UNIT_RATIO ? 0 : VISIBLE_INTERVAL * highest);
     p->gloss = "";
-    if (is_mean)
+    if (is_mean && !starts_with(p->title, "Mean "))
         p->gloss = p->fill != NULL ? "mean per run" : "mean"; /* other titles say what it is per */
     if (is_wide)
-        p->gloss = chart_words(r->chart, "%s%s95\u00a0%% CI", p->gloss, is_mean ? ", " : "");
+        p->gloss
+            = chart_words(r->chart, "%s%s95\u00a0%% CI", p->gloss, *p->gloss != '\0' ? ", " : "");
     if (t->kind != ESTIMATE_MEAN)
         chart_note(r->chart, "%s: of all runs together.", p->title);
     if (widest > 0)

@@ -60,8 +60,11 @@ static const char *few_with_split_brain(const struct board_reading *r)
 {
     const struct board *b = r->board;
     const unsigned each = b->facet_count * b->x_count;
+    const struct factor *factor = factors_first(&r->plan->factors, FACTOR_SERIES);
     const char *names = "";
     unsigned count = 0;
+    if (factor == NULL || !factor->competes) /* a condition, such as "30% loss", has nothing */
+        return NULL;
     for (unsigned series = 0; series < b->series_count; series++) {
         bool has = false;
         for (unsigned at = series * each; at < (series + 1) * each; at++)
