@@ -66,7 +66,8 @@ static void note_taken(struct search *s, const struct lock_report *next, bool ha
 {
     struct lock_incidents *found = &s->found;
     const uint32_t before = facts_of_lock(&s->store), facts = facts_of_lock(next);
-    if (facts == before && next->owner == s->store.owner)
+    /* A new leader of the store can restart the TTL, so only the last part ends by its expiry. */
+    if (facts == before && next->owner == s->store.owner && next->store_term == s->store.store_term)
         return;
     if (before != 0) {
         struct taken_lock *last = &found->taken[found->taken_count - 1];

@@ -41,6 +41,11 @@ ends_with 0,1 why s.yaml --no-advice --seed 112 --outage 1 --json --set lock.sto
 takes ttl 44 45
 takes lock_delay 19.9 20.1
 takes retry_interval 9 10
+# Each new leader of the store restarts the TTL, and the setting accounts for its own length only.
+ends_with 0,1 why s.yaml --no-advice --seed 1 --outage 1 --json \
+    --set 'lock={stored_as: session, ttl: 20s, renew_interval: 5s, retry_interval: 1s, watch: false, store: replicated, store_nodes: 3}' \
+    --set 'faults=[{at: 60s, kill: leader}, {at: 74s, for: 5s, crash: store_leader}, {at: 92s, for: 5s, crash: store_leader}]'
+takes ttl 19 20.1
 ends_with 0,1 why s.yaml --no-advice --seed 112 --outage 1 --json --set 'faults=[{at: 70s, stop: leader}]'
 takes ttl 0 0
 takes retry_interval 1 30
