@@ -37,7 +37,7 @@ echo '{algorithm: raft, cluster: {nodes: 5}, duration: 30s, network: {latency: "
 ends_with 0 tune s.yaml --set raft.election_timeout=1s..2s --json
 is ruling keep
 ends_with 0 why s.yaml --json
-is 'changes[0].set' '["raft.election_timeout=400ms..800ms"]'
+is 'changes[0].set' '["raft.election_timeout=500ms..1s"]' # 400 ms still has storms at 1.5 times the latency
 
 # The latency lasts, so a long lease gets a longer run, also beside a fault that occurs once.
 echo '{algorithm: lease, cluster: {nodes: 3}, duration: 2m, network: {latency: "lognormal(300ms, 1.5)"},
