@@ -135,6 +135,21 @@ static uint32_t storms_of(const struct bench *bench, const struct run_record *re
     return count;
 }
 
+static void add_storms(struct storm_sums *sums, const struct run_result *r)
+{
+    if (r->storm_count == 0)
+        return;
+    uint64_t wins = 0;
+    for (uint32_t i = 0; i < r->storm_count; i++) {
+        sums->rounds += r->storms[i].rounds;
+        wins += r->storms[i].won;
+    }
+    const uint64_t false_failovers = (uint64_t) metric_of_run(r, "false_failovers")->lo;
+    sums->runs++;
+    sums->wins += wins;
+    sums->other_false_failovers += false_failovers > wins ? false_failovers - wins : 0;
+}
+
 static void count_scenario(const struct running *x, const struct run_record *record,
                            const struct problems *problems)
 {
@@ -142,10 +157,7 @@ static void count_scenario(const struct running *x, const struct run_record *rec
     struct count *counts = x->job->cell->counts;
     const struct election_causes causes = election_causes_of(record, bench->scenario);
     count_add(&counts[SYMPTOM_STORM], storms_of(bench, record));
-    for (uint32_t i = 0; i < record->result.storm_count; i++) {
-        x->job->cell->storm_rounds += record->result.storms[i].rounds;
-        x->job->cell->storm_wins += record->result.storms[i].won;
-    }
+    add_storms(&x->job->cell->storms, &record->result);
     count_add(&counts[SYMPTOM_STORE], (double) causes.of_store);
     if (x->counting.crash_at > 0)
         count_successor(x, record);

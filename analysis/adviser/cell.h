@@ -24,6 +24,13 @@ struct count {
     bool is_open;     /* of a goal: no run fails it, but the runs do not show that it holds */
 };
 
+/* Over the runs that have a storm. */
+struct storm_sums {
+    uint64_t runs;
+    uint64_t rounds, wins;          /* of their storms */
+    uint64_t other_false_failovers; /* outside these */
+};
+
 struct cell {
     enum depth depth;
     struct seeds seeds;      /* of its runs */
@@ -47,7 +54,7 @@ struct cell {
     /* Of the scenario and its variations: */
     struct untested untested;
     struct count unasked;               /* false failovers, also those that are left to the rate */
-    uint64_t storm_rounds, storm_wins;  /* of all runs: the rounds of storms, and those won */
+    struct storm_sums storms;
     uint64_t marks[TOPIC_COUNT];        /* runs with this mark of the summary */
     uint64_t marked_seeds[TOPIC_COUNT]; /* of the first such run */
     uint64_t faults_met; /* bits for the first FAULT_BITS entries of `faults` that any run had */

@@ -424,11 +424,12 @@ bool rule_only_postpones(const struct advice_table *t, const struct candidate *c
 bool rule_only_spreads(const struct advice_table *t, const struct candidate *candidate,
                        unsigned column, unsigned symptom)
 {
-    const struct cell *now = candidate_cell(t->present, column);
-    return symptom == SYMPTOM_STORM && 2 * now->storm_wins > now->storm_rounds
-           && !fails(t, candidate, column, symptom)
-           && MUCH * mean_of(candidate, column, "false_failovers")
-                  > (double) now->storm_wins / (double) now->counts[SYMPTOM_STORM].failing;
+    const struct storm_sums now = candidate_cell(t->present, column)->storms;
+    if (symptom != SYMPTOM_STORM || 2 * now.wins <= now.rounds
+        || fails(t, candidate, column, symptom))
+        return false;
+    const double all = mean_of(candidate, column, "false_failovers") * (double) now.runs;
+    return MUCH * (all - (double) now.other_false_failovers) > (double) now.wins;
 }
 
 /* Aim: only large differences count. A cluster that stays down less often still stays down. */

@@ -488,14 +488,16 @@ static bool round_up(struct search *s, struct candidate **best)
     return good;
 }
 
-/* Aim: each adjustment is needed for the question. Other problems only decide between fixes. */
+/* Aim: each adjustment is needed for the question, or for the outage of its storm. Other problems
+ * only decide between fixes. */
 static bool drop_unneeded(struct search *s, struct candidate **best)
 {
-    if (s->aim.others == 0 || (*best)->adjustment_count < 2)
+    const uint64_t of_storm = s->aim.others & rule_findings(s->table, STANDING_ASKED);
+    if (s->aim.others == of_storm || (*best)->adjustment_count < 2)
         return true;
     const struct aim aim = s->aim;
     const struct allowance allowance = s->allowance;
-    s->aim.others = 0;
+    s->aim.others = of_storm;
     s->aim.rounds_up = true; /* keeps the margin, and adds no switch */
     s->allowance.values = false;
     list_stages(s);

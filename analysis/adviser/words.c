@@ -8,6 +8,7 @@
 #include "analysis/adviser/rates.h"
 #include "analysis/adviser/rule_parts.h"
 #include "analysis/adviser/thresholds.h"
+#include "analysis/adviser/words_parts.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/shell.h"
 #include "analysis/rate/everyday.h"
@@ -26,9 +27,8 @@ const char *table_worded(struct advice_table *t, const char *text)
     return builder_close(&b);
 }
 
-/* Adds a clause to a list. */
-static const char *joined(struct advice_table *t, const char *list, const char *between,
-                          const char *clause)
+const char *words_join(struct advice_table *t, const char *list, const char *between,
+                       const char *clause)
 {
     if (*clause == '\0' || strstr(list, clause) != NULL)
         return list;
@@ -94,8 +94,7 @@ static const char *warning_words(const struct candidate *candidate, unsigned col
     return warnings != NULL ? warnings[symptom] : NULL;
 }
 
-/* Whether an earlier one of the findings has the same symptom, or is a part of this rate. */
-static bool is_repeated(const struct advice_table *t, uint64_t findings, unsigned index)
+bool words_repeat(const struct advice_table *t, uint64_t findings, unsigned index)
 {
     const struct finding *own = &t->findings[index];
     for (unsigned i = 0; i < index; i++) {
@@ -114,9 +113,9 @@ static const char *list_findings(struct advice_table *t, uint64_t findings,
     const char *list = "";
     for (unsigned i = 0, count = 0; i < t->finding_count && count < CLAUSES_MAX; i++) {
         const struct finding *f = &t->findings[i];
-        if ((findings & FINDING_BIT(i)) == 0 || is_repeated(t, findings, i))
+        if ((findings & FINDING_BIT(i)) == 0 || words_repeat(t, findings, i))
             continue;
-        list = joined(t, list, "; ", words(t, f->column, f->symptom));
+        list = words_join(t, list, "; ", words(t, f->column, f->symptom));
         count++;
     }
     return list;
@@ -232,8 +231,9 @@ const char *adjustment_name(struct advice_table *t, const struct adjustment *adj
         return adjustment->fix.name;
     for (const struct override *o = changes->list; o < changes->list + changes->count; o++) {
         const char *name = strcmp(o->key, "system") != 0 ? name_in_key(o->key) : "";
-        list = joined(t, list, ", ",
-                      arena_format(&t->arena, "%s%s%s", name, *name != '\0' ? " " : "", o->value));
+        list = words_join(
+            t, list, ", ",
+            arena_format(&t->arena, "%s%s%s", name, *name != '\0' ? " " : "", o->value));
     }
     return list;
 }
@@ -242,7 +242,7 @@ const char *candidate_name(struct advice_table *t, const struct candidate *candi
 {
     const char *list = candidate == t->present ? "now" : "";
     for (unsigned i = 0; i < candidate->adjustment_count; i++)
-        list = joined(t, list, ", ", adjustment_name(t, candidate->adjustments[i]));
+        list = words_join(t, list, ", ", adjustment_name(t, candidate->adjustments[i]));
     return list;
 }
 
@@ -258,126 +258,9 @@ const char *changes_options(struct advice_table *t, const struct fix_changes *ch
     return options + (*options == ' ');
 }
 
-/* The scenario may not state its version, or may have a model of settings that came later. */
-static const char *needed_version(struct advice_table *t, const struct override *change)
-{
-    const struct scenario *s = t->bench.scenario;
-    const struct translation *system = scenario_translation(s);
-    const struct setting *setting
-        = system != NULL ? setting_called(system, name_in_key(change->key)) : NULL;
-    const char *since = setting != NULL ? yaml_text_of(setting->spec, "since") : NULL;
-    if (since == NULL || system_compare_versions(stated_version(s), since) >= 0)
-        return "";
-    return arena_format(&t->arena, "it needs version %s or later", since);
-}
-
-static const char *rate_of(struct advice_table *t, const struct candidate *candidate)
+const char *words_of_rate(struct advice_table *t, const struct candidate *candidate)
 {
     return arena_format(&t->arena, "%s", rate_words_with_noun(&candidate->pace.rate).text);
-}
-
-static const char *new_problems(struct advice_table *t, const struct candidate *candidate,
-                                const struct candidate *before)
-{
-    const char *list = "";
-    for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++) {
-        unsigned column = 0;
-        while (column < t->column_count && !rule_is_new(t, candidate, column, symptom))
-            column++;
-        /* Each table shows the failover. */
-        if (column == t->column_count || symptom == SYMPTOM_SLOW
-            || rule_is_new(t, before, column, symptom))
-            continue;
-        if (column == COLUMN_RATE) {
-            list = joined(t, list, "; ", rate_of(t, candidate));
-            continue;
-        }
-        const struct phrase runs = count_words(t, candidate, column, symptom);
-        const char *verb = t->bench.symptoms.all[symptom].goal != NULL ? " fails" : "";
-        list = joined(t, list, "; ",
-                      symptom == SYMPTOM_RANGE
-                          ? "the timeout is outside the usual range"
-                          : arena_format(&t->arena, "%s%s in %s runs",
-                                         finding_words(t, column, symptom), verb, runs.text));
-    }
-    return list;
-}
-
-/* A longer timeout also lengthens the split brain, or the lost writes, that the cluster had. */
-static const char *grown_problems(struct advice_table *t, const struct candidate *candidate,
-                                  const struct candidate *before)
-{
-    const char *list = "";
-    uint64_t grown = 0;
-    for (unsigned i = 0; i < t->finding_count; i++) {
-        const struct finding *f = &t->findings[i];
-        const double is = rule_count(t, candidate, f->column, f->symptom).amount;
-        const struct count was = rule_count(t, before, f->column, f->symptom);
-        const bool is_time = f->symptom == SYMPTOM_SPLIT_BRAIN || f->symptom == SYMPTOM_LOST_WRITES;
-        /* A trial lasts longer with a longer timeout, and so does a problem that ends with it. */
-        const bool lasts_with_trial = is > (double) candidate->pace.timeout / 1e9 * MARGIN_FACTOR
-                                      && t->columns[f->column].role != ROLE_OWN;
-        const bool has_grown = was.failing >= EVIDENCE_RUNS && is > MARGIN_FACTOR * was.amount;
-        if (!is_time || lasts_with_trial || !has_grown)
-            continue;
-        grown |= FINDING_BIT(i);
-        if (!is_repeated(t, grown, i))
-            list = joined(t, list, "; ",
-                          arena_format(&t->arena, "%s: %s instead of %s",
-                                       finding_words(t, f->column, f->symptom),
-                                       phrase_estimate(is, ROUND_NEAREST).text,
-                                       phrase_estimate(was.amount, ROUND_NEAREST).text));
-    }
-    return list;
-}
-
-static const char *grown_downtime(struct advice_table *t, const struct candidate *candidate,
-                                  const struct candidate *before)
-{
-    const double is = cell_downtime(candidate_cell(candidate, COLUMN_WRITTEN));
-    const double was = cell_downtime(candidate_cell(before, COLUMN_WRITTEN));
-    if (!rule_adds_downtime(t, candidate, before))
-        return "";
-    /* These times include both kinds of outage, so the larger one names them. */
-    const bool is_of_writes = mean_of(candidate, COLUMN_WRITTEN, "write_outage.total")
-                              > TIE_FACTOR * mean_of(candidate, COLUMN_WRITTEN, "downtime.total");
-    return arena_format(&t->arena, "the mean %s of a run rises from %s to %s",
-                        is_of_writes ? "total " LABEL_WRITE_OUTAGE : LABEL_DOWNTIME,
-                        phrase_estimate(was, ROUND_NEAREST).text,
-                        phrase_estimate(is, ROUND_NEAREST).text);
-}
-
-static const char *grown_leader_changes(struct advice_table *t, const struct candidate *candidate,
-                                        const struct candidate *before)
-{
-    const double is = cell_leader_changes(candidate_cell(candidate, COLUMN_WRITTEN));
-    const double was = cell_leader_changes(candidate_cell(before, COLUMN_WRITTEN));
-    if (!rule_adds_leader_changes(t, candidate, before))
-        return "";
-    return arena_format(&t->arena, "the mean number of leader changes rises from %s to %s",
-                        phrase_number(was).text, phrase_number(is).text);
-}
-
-const char *candidate_cost(struct advice_table *t, const struct candidate *candidate,
-                           const struct candidate *before)
-{
-    const char *list = "";
-    for (unsigned i = 0; i < candidate->adjustment_count; i++) {
-        if (candidate_has_adjustment(before, candidate->adjustments[i]))
-            continue;
-        const struct fix *r = &candidate->adjustments[i]->fix;
-        if (r->kind == FIX_GROWS)
-            list = joined(t, list, "; ", arena_format(&t->arena, "it needs %s", r->name));
-        list = joined(t, list, "; ", r->cost != NULL ? r->cost : "");
-        for (unsigned k = 0; k < r->changes.count; k++)
-            list = joined(t, list, "; ", needed_version(t, &r->changes.list[k]));
-    }
-    if (candidate->pace.timeout < before->pace.timeout && !t->bench.ranges.all[0].is_off)
-        list = joined(t, list, "; ", table_worded(t, "shorter stalls depose the leader"));
-    list = joined(t, list, "; ", new_problems(t, candidate, before));
-    list = joined(t, list, "; ", grown_problems(t, candidate, before));
-    list = joined(t, list, "; ", grown_downtime(t, candidate, before));
-    return joined(t, list, "; ", grown_leader_changes(t, candidate, before));
 }
 
 /* "" if the symptom has no size that people know. */
@@ -459,12 +342,12 @@ const char *candidate_remains(struct advice_table *t, const struct candidate *ca
         if (f->standing == STANDING_NORMAL || (judged.gone & FINDING_BIT(i)) != 0)
             continue;
         left |= FINDING_BIT(i);
-        if (is_repeated(t, left, i))
+        if (words_repeat(t, left, i))
             continue;
         const char *words = other_finding_words(t, f->column, f->symptom);
         const char *verb = symptom_of(t, f)->goal != NULL ? " fails" : "";
         if (f->column == COLUMN_RATE)
-            words = rate_of(t, candidate);
+            words = words_of_rate(t, candidate);
         else if (rule_only_spreads(t, candidate, f->column, f->symptom))
             words = SPREAD_STORM;
         else if (warning_words(candidate, f->column, f->symptom) != NULL)
@@ -482,7 +365,7 @@ const char *candidate_remains(struct advice_table *t, const struct candidate *ca
             words = failure_words(t, candidate, f);
         else
             words = arena_format(&t->arena, "%s%s", words, comparison_words(t, candidate, f));
-        list = joined(t, list, "; ", words);
+        list = words_join(t, list, "; ", words);
         count++;
     }
     return list;
@@ -499,9 +382,8 @@ static const struct candidate *witness_of(const struct advice_table *t,
     return is_only_of_control ? control : candidate;
 }
 
-/* "election storm with faults 1.5 times as severe, in 5 of 40 runs". */
-static const char *relapse_words(struct advice_table *t, const struct candidate *candidate,
-                                 unsigned column, unsigned symptom)
+const char *words_of_relapse(struct advice_table *t, const struct candidate *candidate,
+                             unsigned column, unsigned symptom)
 {
     const struct symptom *s = &t->bench.symptoms.all[symptom];
     const struct candidate *witness = witness_of(t, candidate, column, symptom);
@@ -517,12 +399,13 @@ const char *candidate_margin_words(struct advice_table *t, const struct candidat
     const char *list = "";
     for (unsigned i = 0; i < t->finding_count; i++)
         if ((returning & FINDING_BIT(i)) != 0)
-            list = joined(t, list, "; ",
-                          relapse_words(t, candidate, COLUMN_LONGER, t->findings[i].symptom));
+            list
+                = words_join(t, list, "; ",
+                             words_of_relapse(t, candidate, COLUMN_LONGER, t->findings[i].symptom));
     for (const struct finding *f = margin.failures; f < margin.failures + margin.failure_count; f++)
-        if (!rule_is_failing(symptom_of(t, f),
-                             rule_count(t, candidate, COLUMN_WRITTEN, f->symptom)))
-            list = joined(t, list, "; ", relapse_words(t, candidate, f->column, f->symptom));
+        if (!fails(t, candidate, COLUMN_WRITTEN, f->symptom)
+            && !margin_is_lost(t, candidate, t->present, f))
+            list = words_join(t, list, "; ", words_of_relapse(t, candidate, f->column, f->symptom));
     return list;
 }
 
@@ -535,7 +418,7 @@ static const char *trial_words(struct advice_table *t, const struct rival *r)
     if (r->column == COLUMN_CHECK)
         return arena_format(&t->arena, "the warning \"%s\"", warning != NULL ? warning : words);
     if (r->column == COLUMN_RATE)
-        return rate_of(t, r->candidate);
+        return words_of_rate(t, r->candidate);
     /* Such a column has one result, and no share of runs. */
     if (t->columns[r->column].words != NULL)
         return words;

@@ -48,7 +48,7 @@ const char *candidate_cost(struct advice_table *table, const struct candidate *c
 /* The problems of the present settings that the candidate leaves, with their sizes; or "". */
 const char *candidate_remains(struct advice_table *table, const struct candidate *candidate);
 
-/* Where the candidate fails one step away from the scenario; or "". */
+/* Where the candidate fails one step away from the scenario, unless that is a cost; or "". */
 const char *candidate_margin_words(struct advice_table *table, const struct candidate *candidate);
 
 /* "without pre_vote true: false failovers in 3 of 4 runs". */

@@ -17,6 +17,10 @@ scenario 'algorithm: raft' 'raft: {follower_lease: true}' 'cluster: {nodes: 5}' 
     'faults: [{at: 2s, transfer: n1}, {at: 4s, for: 15s, block: {between: [n1, [n2, n3]]}}, {at: 4s, for: 15s, isolate: n4}]'
 ask && fix_meets 'downtime.total < 5s and storms == 0'
 
+# It may take a second change to end that outage.
+scenario 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 20s' 'faults: [{at: 2s, for: 15s, block: {from: [n2, n3], to: n1}}]'
+ask && fix_meets 'downtime.total < 5s and storms == 0'
+
 # ---- A timeout beyond the usual range ends a storm that nothing else ends ----
 scenario 'algorithm: raft' 'raft: {election_timeout: 2500ms..5s, heartbeat_interval: 250ms, pre_vote: true, check_quorum: true}' \
     'cluster: {nodes: 3}' 'duration: 3m' 'faults: [{when: any leads, while_leading: true, busy: it, delay: 6s}]'
@@ -30,6 +34,17 @@ is changes '[]'
 scenario 'algorithm: lease' 'lease: {lease_duration: 6s, renew_deadline: 4s, retry_period: 1s}' 'cluster: {nodes: 2}' 'duration: 6m' \
     'network: {transport: datagram, latency: 5ms..10ms, loss: 9%}'
 ask --seed 2 && fix_meets 'false_failovers < 4'
+
+# False failovers outside the storm do not count against its fix.
+scenario 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 3m' \
+    'faults: [{every: 1s, until: 10s, for: 500ms, isolate: follower}, {every: 10s, for: 900ms, pause: random}]'
+ask && is 'changes[0].set' '["raft.pre_vote=true"]'
+
+# ---- What a fix makes worse is its cost ----
+scenario 'algorithm: lease' 'lease: {lease_duration: 6s, renew_deadline: 4s, retry_period: 1s}' 'cluster: {nodes: 2}' 'duration: 2m' \
+    'faults: [{at: 20s, for: 70s, loss: 40%}]'
+ends_with 0,1 why s.yaml
+matches '^Cost .*a failover takes .*no new leader if the leader crashes' && omits 'Remains.*no new leader'
 
 # ---- A warning that remains has the values of the fix ----
 scenario 'algorithm: lease' 'cluster: {nodes: 2}' 'duration: 2m' 'workload: {interval: 1s}' 'expect: [split_brain == 0]' \

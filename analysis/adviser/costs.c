@@ -1,0 +1,151 @@
+/* Says what a candidate makes worse. */
+#include <math.h>
+
+#include "analysis/adviser/candidates.h"
+#include "analysis/adviser/thresholds.h"
+#include "analysis/adviser/words_parts.h"
+#include "analysis/record/labels.h"
+#include "scenarios/language/systems/translation.h"
+
+/* The scenario may not state its version, or may have a model of settings that came later. */
+static const char *needed_version(struct advice_table *t, const struct override *change)
+{
+    const struct scenario *s = t->bench.scenario;
+    const struct translation *system = scenario_translation(s);
+    const struct setting *setting
+        = system != NULL ? setting_called(system, name_in_key(change->key)) : NULL;
+    const char *since = setting != NULL ? yaml_text_of(setting->spec, "since") : NULL;
+    if (since == NULL || system_compare_versions(stated_version(s), since) >= 0)
+        return "";
+    return arena_format(&t->arena, "it needs version %s or later", since);
+}
+
+static const char *new_problems(struct advice_table *t, const struct candidate *candidate,
+                                const struct candidate *before)
+{
+    const char *list = "";
+    for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++) {
+        unsigned column = 0;
+        while (column < t->column_count && !rule_is_new(t, candidate, column, symptom))
+            column++;
+        /* Each table shows the failover. */
+        if (column == t->column_count || symptom == SYMPTOM_SLOW
+            || rule_is_new(t, before, column, symptom))
+            continue;
+        if (column == COLUMN_RATE) {
+            list = words_join(t, list, "; ", words_of_rate(t, candidate));
+            continue;
+        }
+        const struct phrase runs = count_words(t, candidate, column, symptom);
+        const char *verb = t->bench.symptoms.all[symptom].goal != NULL ? " fails" : "";
+        list = words_join(t, list, "; ",
+                          symptom == SYMPTOM_RANGE
+                              ? "the timeout is outside the usual range"
+                              : arena_format(&t->arena, "%s%s in %s runs",
+                                             finding_words(t, column, symptom), verb, runs.text));
+    }
+    return list;
+}
+
+/* A longer timeout also lengthens the split brain, or the lost writes, that the cluster had. */
+static const char *grown_problems(struct advice_table *t, const struct candidate *candidate,
+                                  const struct candidate *before)
+{
+    const char *list = "";
+    uint64_t grown = 0;
+    for (unsigned i = 0; i < t->finding_count; i++) {
+        const struct finding *f = &t->findings[i];
+        const double is = rule_count(t, candidate, f->column, f->symptom).amount;
+        const struct count was = rule_count(t, before, f->column, f->symptom);
+        const bool is_time = f->symptom == SYMPTOM_SPLIT_BRAIN || f->symptom == SYMPTOM_LOST_WRITES;
+        /* A trial lasts longer with a longer timeout, and so does a problem that ends with it. */
+        const bool lasts_with_trial = is > (double) candidate->pace.timeout / 1e9 * MARGIN_FACTOR
+                                      && t->columns[f->column].role != ROLE_OWN;
+        const bool has_grown = was.failing >= EVIDENCE_RUNS && is > MARGIN_FACTOR * was.amount;
+        if (!is_time || lasts_with_trial || !has_grown)
+            continue;
+        grown |= FINDING_BIT(i);
+        if (!words_repeat(t, grown, i))
+            list = words_join(t, list, "; ",
+                              arena_format(&t->arena, "%s: %s instead of %s",
+                                           finding_words(t, f->column, f->symptom),
+                                           phrase_estimate(is, ROUND_NEAREST).text,
+                                           phrase_estimate(was.amount, ROUND_NEAREST).text));
+    }
+    return list;
+}
+
+static const char *grown_downtime(struct advice_table *t, const struct candidate *candidate,
+                                  const struct candidate *before)
+{
+    const double is = cell_downtime(candidate_cell(candidate, COLUMN_WRITTEN));
+    const double was = cell_downtime(candidate_cell(before, COLUMN_WRITTEN));
+    if (!rule_adds_downtime(t, candidate, before))
+        return "";
+    /* These times include both kinds of outage, so the larger one names them. */
+    const bool is_of_writes = mean_of(candidate, COLUMN_WRITTEN, "write_outage.total")
+                              > TIE_FACTOR * mean_of(candidate, COLUMN_WRITTEN, "downtime.total");
+    return arena_format(&t->arena, "the mean %s of a run rises from %s to %s",
+                        is_of_writes ? "total " LABEL_WRITE_OUTAGE : LABEL_DOWNTIME,
+                        phrase_estimate(was, ROUND_NEAREST).text,
+                        phrase_estimate(is, ROUND_NEAREST).text);
+}
+
+static const char *grown_leader_changes(struct advice_table *t, const struct candidate *candidate,
+                                        const struct candidate *before)
+{
+    const double is = cell_leader_changes(candidate_cell(candidate, COLUMN_WRITTEN));
+    const double was = cell_leader_changes(candidate_cell(before, COLUMN_WRITTEN));
+    if (!rule_adds_leader_changes(t, candidate, before))
+        return "";
+    return arena_format(&t->arena, "the mean number of leader changes rises from %s to %s",
+                        phrase_number(was).text, phrase_number(is).text);
+}
+
+/* The table shows each failover, but one that has become far longer must not hide there. */
+static const char *grown_failover(struct advice_table *t, const struct candidate *candidate,
+                                  const struct candidate *before)
+{
+    const double is = candidate_failover(candidate), was = candidate_failover(before);
+    if (!isfinite(is) || !(is > MUCH * was && is - was > LONG_TIME / 1e9))
+        return "";
+    return arena_format(&t->arena, "a failover takes %s instead of %s",
+                        phrase_estimate(is, ROUND_NEAREST).text,
+                        phrase_estimate(was, ROUND_NEAREST).text);
+}
+
+static const char *lost_margin(struct advice_table *t, const struct candidate *candidate,
+                               const struct candidate *before)
+{
+    const struct margin margin = rule_margin(t, candidate);
+    const char *list = "";
+    for (const struct finding *f = margin.failures; f < margin.failures + margin.failure_count; f++)
+        if (!fails(t, candidate, COLUMN_WRITTEN, f->symptom)
+            && margin_is_lost(t, candidate, before, f))
+            list = words_join(t, list, "; ", words_of_relapse(t, candidate, f->column, f->symptom));
+    return list;
+}
+
+const char *candidate_cost(struct advice_table *t, const struct candidate *candidate,
+                           const struct candidate *before)
+{
+    const char *list = "";
+    for (unsigned i = 0; i < candidate->adjustment_count; i++) {
+        if (candidate_has_adjustment(before, candidate->adjustments[i]))
+            continue;
+        const struct fix *r = &candidate->adjustments[i]->fix;
+        if (r->kind == FIX_GROWS)
+            list = words_join(t, list, "; ", arena_format(&t->arena, "it needs %s", r->name));
+        list = words_join(t, list, "; ", r->cost != NULL ? r->cost : "");
+        for (unsigned k = 0; k < r->changes.count; k++)
+            list = words_join(t, list, "; ", needed_version(t, &r->changes.list[k]));
+    }
+    if (candidate->pace.timeout < before->pace.timeout && !t->bench.ranges.all[0].is_off)
+        list = words_join(t, list, "; ", table_worded(t, "shorter stalls depose the leader"));
+    list = words_join(t, list, "; ", new_problems(t, candidate, before));
+    list = words_join(t, list, "; ", grown_problems(t, candidate, before));
+    list = words_join(t, list, "; ", grown_failover(t, candidate, before));
+    list = words_join(t, list, "; ", lost_margin(t, candidate, before));
+    list = words_join(t, list, "; ", grown_downtime(t, candidate, before));
+    return words_join(t, list, "; ", grown_leader_changes(t, candidate, before));
+}
