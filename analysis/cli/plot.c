@@ -22,7 +22,7 @@ static const struct cli_option option_y_axis
     = {"--y", VALUE_TEXT, FILE_NONE, "KEY", "metric or varied parameter on the y axis"};
 static const struct cli_option option_title
     = {"--title", VALUE_TEXT, FILE_NONE, "TEXT",
-       "title; default: the choice, or the scenario's; '' for none"};
+       "title; default: the choice, or the scenario's; '' omits it and the line of setup"};
 static const struct cli_option option_x_label
     = {"--x-label", VALUE_TEXT, FILE_NONE, "TEXT", "label of the x axis, with its unit"};
 static const struct cli_option option_y_label

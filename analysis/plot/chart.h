@@ -124,10 +124,11 @@ struct chart {
     const char *title;   /* or NULL */
     const char *subject; /* the title if the scenario has none; or NULL */
     /* The line below the title is the first of these that fits; each can be NULL. */
-    const char *reason, *setups[CHART_SETUPS];
+    const char *setups[CHART_SETUPS];
     const char *omission; /* which variants the picture leaves out; or NULL */
     enum interval_kind interval;
     const char *experiment, *notes; /* the sentences of the caption; each can be NULL */
+    const char *answer;             /* see caveats_take_answer(); or NULL */
     const char **cautions;          /* see chart_caution() */
     unsigned caution_count;
     const char *legend_heading; /* what the names of the variants leave out; or NULL */

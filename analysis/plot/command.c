@@ -158,6 +158,8 @@ static enum exit_status show(const struct plot_kind *kind, struct chart *chart,
         chart_omit_setup(chart);
     if (!write_all(kind, chart, to, &failure))
         return cli_fail_with(&failure);
+    if (chart->answer != NULL)
+        chart_note(chart, "The answer of `compare`: %s", chart->answer);
     const char *caption = chart_caption(chart);
     if (*caption != '\0' && (to->picture != NULL || to->terminal))
         (void) cli_say("caption: %s", caption);

@@ -124,7 +124,7 @@ static double write_evenly(const struct sheet *s, const char *text, struct type 
 /* NULL: the chart has none. */
 static const char *choose_setup(const struct sheet *s, const struct chart *chart)
 {
-    const char *setup = chart->reason;
+    const char *setup = NULL;
     for (unsigned i = 0; i < CHART_SETUPS; i++) {
         if (setup != NULL
             && sheet_text_width(s, setup, (struct type){0}) <= s->width - 2 * SHEET_EDGE)

@@ -356,16 +356,28 @@ static const char *line_of(struct arena *arena, const char *faults, const char *
     return *line != '\0' && strlen(line) <= LINE_BYTES ? setup_with_dashes(arena, line) : NULL;
 }
 
-/* "the leader crashes, then the leader pauses" becomes "the leader crashes, pauses". */
+/* "the leader crashes, then the leader pauses" becomes "the leader crashes, then pauses". */
 static const char *with_one_subject(struct arena *arena, const char *text)
 {
     if (!starts_with(text, "the "))
         return text;
     const int length = (int) (strlen("the ") + strcspn(text + strlen("the "), " "));
     const char *again = arena_format(arena, ", then %.*s ", length, text);
-    for (const char *at; (at = strstr(text, ", then ")) != NULL && starts_with(at, again);)
-        text = arena_format(arena, "%.*s, %s", (int) (at - text), text, at + strlen(again));
+    for (const char *at, *rest = text; (at = strstr(rest, ", then ")) && starts_with(at, again);) {
+        const int before = (int) (at - text);
+        text = arena_format(arena, "%.*s, then %s", before, text, at + strlen(again));
+        rest = text + before + 1;
+    }
     return text;
+}
+
+/* In the line of setup, a semicolon ends the faults. */
+static const char *with_stalls(struct arena *arena, const char *text)
+{
+    const char *last = strrchr(text, ';');
+    if (last == NULL || strcmp(last, "; stalls") != 0)
+        return text;
+    return arena_format(arena, "%.*s, with stalls", (int) (last - text), text);
 }
 
 static void write_setups(struct chart *chart, const struct common *c, const char *runs,
@@ -382,8 +394,9 @@ static void write_setups(struct chart *chart, const struct common *c, const char
     const char *whole = c->are_lone ? "each run has one failure" : faults_clause(arena, c);
     const char *brief = c->brief.faults[BRIEF_FORMS - 1];
     if (tells_faults && whole != NULL) {
-        brief = brief != NULL && *brief != '\0' && !c->is_drawn ? with_one_subject(arena, brief)
-                                                                : whole;
+        brief = brief != NULL && *brief != '\0' && !c->is_drawn
+                    ? with_stalls(arena, with_one_subject(arena, brief))
+                    : whole;
         chart->setups[0] = line_of(arena, whole, facts);
         chart->setups[1] = line_of(arena, brief, facts);
         chart->setups[2] = line_of(arena, brief, least);

@@ -222,7 +222,8 @@ static bool label_inside(struct pen *p, const struct span *span, const char *tex
     const bool is_plain = span->kind == SPAN_TEXT || p->columns > 0;
     const bool ends_line = span->kind == SPAN_TEXT && right == 1;
     const double at = is_plain ? fmin(left, 1 - width) : (left + right - width) / 2;
-    if ((width > right - left && !ends_line)
+    const double air = span->kind == SPAN_OUTAGE ? 1.15 : 1; /* the next label stands close by */
+    if ((air * width > right - left && !ends_line)
         || !claim(p, at, width, is_plain ? SPAN_KINDS - 1 : span->kind))
         return false;
     put_text(p, text, is_plain ? at : at + width / 2, 0.5, is_plain ? "left" : "center",

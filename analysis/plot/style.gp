@@ -18,5 +18,12 @@ set tics nomirror out textcolor rgb '#59636E'
 set grid xtics ytics linetype 1 linecolor rgb '#E3E6EA' linewidth 0.6 dashtype solid
 if (GPVAL_TERM eq "dumb") unset grid
 if (GPVAL_TERM ne "dumb") set xtics offset 0, 0.3
+# After a `plot` command, these know its ranges. So ticks and texts can follow a changed range.
+differs(a, b, from, to) = abs(a - from) + abs(b - to) > 1e-6 * abs(to - from)
+has_x(x) = x >= GPVAL_X_MIN - 1e-6 * abs(x) && x <= GPVAL_X_MAX + 1e-6 * abs(x)
+has_y(y) = y >= GPVAL_Y_MIN - 1e-6 * abs(y) && y <= GPVAL_Y_MAX + 1e-6 * abs(y)
+clip_x(x) = x < GPVAL_X_MIN ? GPVAL_X_MIN : x > GPVAL_X_MAX ? GPVAL_X_MAX : x
+round_up(v, power) = power * (v <= power ? 1 : v <= 2 * power ? 2 : v <= 5 * power ? 5 : 10)
+round_step(v) = round_up(abs(v), 10.0**floor(log10(abs(v))))
 set errorbars 0.5
 unset key

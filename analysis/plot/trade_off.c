@@ -180,6 +180,7 @@ static bool find_points(struct database *database, struct trade *t, struct chart
     const struct verdict *v = NULL;
     if (t->runs->whole == NULL && (v = runs_verdict(database, t->runs, failure)) == NULL)
         return false;
+    caveats_take_answer(chart, v);
     t->points = arena_array(&chart->arena, t->count, sizeof *t->points);
     for (unsigned i = 0; i < t->count; i++) {
         struct point *p = &t->points[i];

@@ -102,6 +102,7 @@ struct board {
     unsigned facet_columns; /* so many successive facets differ only in one factor */
     struct chart_axis x;    /* of curves, with a mark for each value; rows have only a label */
     unsigned x_count;       /* 1 for rows */
+    const char **x_hazards; /* " (split brain)" or "" after each name on that axis; or NULL */
     bool joins_points;      /* something lies between two values of x */
     const char *no_leader, *never_elects; /* the short and the long words for CELL_NO_LEADER */
     bool is_bare;          /* the user named its metrics, so no problem gets a panel */

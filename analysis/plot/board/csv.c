@@ -87,6 +87,8 @@ void board_write_csv(const struct board_reading *r)
     for (unsigned i = 0; i < b->panel_count; i++)
         if (b->panels[i].kind != PANEL_SHARE)
             write_panel(r, &b->panels[i]);
+    if (r->outages.cells != NULL)
+        write_panel(r, &r->outages);
     for (unsigned i = 0; !b->is_bare && i < r->problem_count; i++)
         write_panel(r, &r->problems[i].panel);
 }

@@ -57,6 +57,47 @@ void failures_find_hazards(const struct board_reading *r)
     name_unsafe_series(r);
 }
 
+/* " (split brain)" or "", for the runs at one value of x, or in one facet. */
+static const char *hazard_of_level(const struct board_reading *r, bool is_of_x, unsigned level)
+{
+    const struct board *b = r->board;
+    struct caveats all = {0};
+    for (unsigned run = 0; run < r->plan->runs->count; run++) {
+        const uint32_t at = r->places[run];
+        const unsigned own = is_of_x ? at % b->x_count : at / b->x_count % b->facet_count;
+        if (at != GROUP_NONE && own == level)
+            caveats_add(&all, &r->plan->runs->runs[run]);
+    }
+    const char *hazard = caveats_hazard(r->chart, all);
+    return hazard != NULL ? chart_words(r->chart, " (%s)", hazard) : "";
+}
+
+void failures_blame_designs(const struct board_reading *r)
+{
+    struct board *b = r->board;
+    const struct factors *f = &r->plan->factors;
+    const struct factor *series = factors_first(f, FACTOR_SERIES), *x = factors_first(f, FACTOR_X);
+    const bool series_compete = series != NULL && series->competes;
+    const bool has_names = !b->joins_points && x != NULL;
+    const bool is_of_x = has_names && (factor_is_design(x) || (x->competes && !series_compete));
+    bool is_of_facets = false;
+    for (const struct factor *one = f->all; one != NULL && one < f->all + f->count; one++)
+        is_of_facets |= one->role == FACTOR_PANEL && factor_is_design(one) && b->series_count > 1;
+    if (!b->has_curves || (!is_of_x && (!is_of_facets || series_compete)))
+        return;
+    if (is_of_x)
+        b->x_hazards = (const char **) arena_array(&r->chart->arena, b->x_count, sizeof(char *));
+    for (unsigned i = 0; is_of_x && i < b->x_count; i++)
+        b->x_hazards[i] = hazard_of_level(r, true, i);
+    for (unsigned i = 0; !is_of_x && i < b->facet_count; i++)
+        b->facets[i].heading
+            = chart_words(r->chart, "%s%s", b->facets[i].heading, hazard_of_level(r, false, i));
+    for (struct board_series *one = b->series; one < b->series + b->series_count; one++) {
+        one->full_name = one->name;
+        one->is_unsafe = false;
+    }
+}
+
 /* ---- Shares of the runs ---------------------------------------------------------------------- */
 
 /* How much of a problem a run had; 0: none. As in `run`, a late write counts as split brain. */

@@ -1,5 +1,6 @@
 /* The texts at the curves of a facet: their names, the signs of their points, and the value of the
- * choice. gnuplot places each by a value of the y axis, so it follows another range. */
+ * choice. If a range of the script is changed, the others follow their points, and gnuplot's key
+ * replaces the names. */
 #include <limits.h>
 #include <math.h>
 
@@ -47,9 +48,15 @@ static unsigned last_point(const struct facet *f, unsigned series)
 {
     const struct board *b = f->board;
     for (unsigned x = b->x_count; x-- > 0;)
-        if (cell_has_value(cell_at(f, series, x)) && b->x.marks[x].at <= b->x.to)
+        if (cell_has_value(cell_at(f, series, x)) && facet_has_x(b, b->x.marks[x].at))
             return x;
     return UINT_MAX;
+}
+
+const char *labels_name(const struct facet *f, unsigned series)
+{
+    const struct board_series *own = &f->board->series[series];
+    return f->panel == f->board->panels ? own->full_name : own->name;
 }
 
 static struct ends find_ends(const struct facet *f)
@@ -58,7 +65,7 @@ static struct ends find_ends(const struct facet *f)
     struct ends ends = {.count = 0};
     for (unsigned i = 0; f->names_curves && i < b->series_count; i++) {
         const unsigned x = last_point(f, i);
-        const char *name = f->panel == b->panels ? b->series[i].full_name : b->series[i].name;
+        const char *name = labels_name(f, i);
         if (x != UINT_MAX && *name != '\0')
             add_end(f, &ends,
                     (struct end){phrase_format("%s", name), board_colour(b, f->index, i),
@@ -110,15 +117,31 @@ static void spread_ends(const struct facet *f, struct ends *ends)
         limit = all[i].y = fmin(all[i].y, limit - SHEET_LINE);
 }
 
-static void write_at(const struct facet *f, struct spot at, const char *text, const char *colour,
-                     unsigned flags)
+/* A text near a point. It keeps that distance in any range, and vanishes with the point. */
+static void write_near(const struct facet *f, struct spot point, struct spot at, const char *text,
+                       const char *colour, unsigned flags)
 {
-    const double place = (at.x - f->area.left) / (f->area.right - f->area.left);
-    const struct phrase x = place > 1
-                                ? phrase_format("graph %.4f", place)
-                                : phrase_format("first %.6g", ticks_value(&f->board->x, place));
-    pen_text_at(f->sheet, phrase_format("%s, %s", x.text, facet_height(f, at.y).text), text, colour,
-                flags);
+    const struct sheet *s = f->sheet;
+    const struct area a = f->area;
+    const double x = ticks_value(&f->board->x, (point.x - a.left) / (a.right - a.left));
+    const double y = ruler_value(&f->y, (a.bottom - point.y) / (a.bottom - a.top));
+    if (*text == '\0')
+        return;
+    pen_only_if(s, phrase_format("has_x(%.9g) && has_y(%.9g)", x, y));
+    pen_text_at(s,
+                phrase_format("first %.6g, first %.6g offset screen %.4f, screen %.4f", x, y,
+                              (at.x - point.x) / s->width, (point.y - at.y) / s->height),
+                text, colour, flags);
+}
+
+static void write_end(const struct facet *f, const struct end *end)
+{
+    const double place = 1 + END_GAP / (f->area.right - f->area.left);
+    if (*end->name.text == '\0')
+        return;
+    pen_only_if(f->sheet, phrase_format("!x_changed && !y_changed"));
+    pen_text_at(f->sheet, phrase_format("graph %.4f, %s", place, facet_height(f, end->y).text),
+                end->name.text, end->colour, TYPE_LEFT);
 }
 
 /* ---- Signs ----------------------------------------------------------------------------------- */
@@ -135,14 +158,25 @@ static void write_signs(const struct facet *f, unsigned x)
             if (facet_point(f, i, x, &other) && other.x == own.x
                 && fabs(other.y - own.y) < SHEET_LINE)
                 at.x += pen_width(f->sheet, cell_at(f, i, x)->sign, TYPE_LEFT);
-        write_at(f, at, cell_at(f, series, x)->sign, board_colour(f->board, f->index, series),
-                 TYPE_LEFT);
+        write_near(f, own, at, cell_at(f, series, x)->sign,
+                   board_colour(f->board, f->index, series), TYPE_LEFT);
     }
 }
 
 /* ---- The choice ------------------------------------------------------------------------------ */
 
-/* Whether the box lies within the axes, and no curve passes through it. */
+static bool has_whisker(const struct facet *f, struct area box)
+{
+    const struct board *b = f->board;
+    struct spot at;
+    for (unsigned i = 0; f->panel->kind == PANEL_RATE && i < b->series_count * b->x_count; i++)
+        if (facet_point(f, i / b->x_count, i % b->x_count, &at) && at.x > box.left - 0.3
+            && at.x < box.right + 0.3)
+            return true;
+    return false;
+}
+
+/* Whether the box lies within the axes, and no curve or whisker passes through it. */
 static bool is_free(const struct facet *f, struct area box)
 {
     for (unsigned series = 0; series < f->board->series_count; series++)
@@ -159,7 +193,8 @@ static bool is_free(const struct facet *f, struct area box)
         }
     const struct area a = f->area;
     const bool fits_width = box.left > a.left && box.right < a.right;
-    return fits_width && box.top > a.top - SHEET_LINE && box.bottom < a.bottom;
+    return fits_width && box.top > a.top - SHEET_LINE && box.bottom < a.bottom
+           && !has_whisker(f, box);
 }
 
 /* At the first free corner of its point, if there is room. */
@@ -176,8 +211,8 @@ static void write_value(const struct facet *f, unsigned series, unsigned x)
                                    {at.x - width - near, at.y + near, at.x - near, at.y + far}};
     for (size_t i = 0; i < sizeof corners / sizeof *corners; i++)
         if (is_free(f, corners[i])) {
-            write_at(f, (struct spot){corners[i].left, corners[i].top + SHEET_LINE / 2}, text,
-                     board_colour(f->board, f->index, series), TYPE_BOLD);
+            write_near(f, at, (struct spot){corners[i].left, corners[i].top + SHEET_LINE / 2}, text,
+                       board_colour(f->board, f->index, series), TYPE_BOLD);
             return;
         }
 }
@@ -188,8 +223,11 @@ void labels_write(const struct facet *f)
     struct ends ends = find_ends(f);
     spread_ends(f, &ends);
     for (const struct end *end = ends.all; end < ends.all + ends.count; end++)
-        write_at(f, (struct spot){f->area.right + END_GAP, end->y}, end->name.text, end->colour,
-                 TYPE_LEFT);
+        write_end(f, end);
+    if (ends.count > 0 && !f->sheet->cells)
+        fputs("if (x_changed || y_changed) set key at graph 1, graph 1 left top Left reverse "
+              "samplen 1 font ','.sprintf('%.1f', 0.8 * font_size)\n",
+              f->sheet->out);
     for (unsigned x = 0; x < b->x_count; x++) {
         write_signs(f, x);
         for (unsigned series = 0; series < b->series_count; series++)

@@ -30,6 +30,7 @@ struct spot {
     double x, y;
 };
 
+bool facet_has_x(const struct board *b, double at);
 /* The place of a point on the sheet. False: it is not drawn. */
 bool facet_point(const struct facet *f, unsigned series, unsigned x, struct spot *spot);
 /* gnuplot's words for a height on the sheet, as a value of the y axis. */
@@ -41,6 +42,8 @@ void facet_write(const struct facet *whole);
 
 /* ---- The texts at the curves: labels.c ------------------------------------------------------- */
 
+/* The name of a curve at its end. */
+const char *labels_name(const struct facet *f, unsigned series);
 /* The room that the names right of the curves need. */
 double labels_width(const struct facet *f);
 /* The height that they need. */

@@ -89,14 +89,17 @@ static struct phrase value_words(const struct table *t, const struct table_row *
     return phrase_format("%s%s", row->at_least ? "≥ " : "", phrase_rough(row->estimate).text);
 }
 
-static void take_interval(const struct table *t, const struct table_row *row,
-                          struct board_cell *cell)
+static void take_value(const struct table *t, const struct table_row *row, struct board_cell *cell)
 {
     const struct point_bar bar = points_bar(row);
     /* Open values leave no upper end. The band is then that of the values as far as they went. */
     const bool is_mirrored = t->interval == INTERVAL_STANDARD && row->count > 1 && isinf(bar.high);
     const double high = is_mirrored ? 2 * row->estimate - bar.low : bar.high;
     const bool is_known = isfinite(bar.low) && isfinite(high);
+    cell->state = CELL_VALUE;
+    cell->value = row->estimate;
+    cell->runs = (unsigned) row->count;
+    cell->is_bound = row->at_least;
     cell->has_interval = is_known;
     cell->low = is_known ? bar.low : row->estimate;
     cell->high = is_known ? high : row->estimate;
@@ -130,10 +133,7 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
                                   : caveats_absence(chart, p->caveats[at], absence_words(p, at));
         return cell;
     }
-    cell.state = CELL_VALUE;
-    cell.value = row->estimate;
-    cell.runs = (unsigned) row->count;
-    cell.is_bound = row->at_least;
+    take_value(&p->table, row, &cell);
     cell.fails = limit.result == OBJECTIVE_FAIL;
     const char *doubt = p->caveats[at].untested > p->caveats[at].never_led ? "†" : "";
     const char *verdict = cell.fails ? " FAIL" : is_undecided ? " ?" : "";
@@ -153,8 +153,21 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
         chart_note(chart, "×: the objective fails.");
     if (*doubt != '\0')
         chart_caution(chart, "†: not fully tested");
-    take_interval(&p->table, row, &cell);
     return cell;
+}
+
+struct board_panel measure_values(const struct board_reading *r, const struct points *p)
+{
+    struct board_panel panel = {PANEL_METRIC, .name = p->table.metric->name};
+    panel.cells = arena_array(&r->chart->arena, p->table.count, sizeof *panel.cells);
+    for (size_t at = 0; at < p->table.count; at++) {
+        panel.cells[at] = absent_cell;
+        if (p->caveats[at].runs > 0)
+            panel.cells[at].state = CELL_EMPTY;
+        if (p->caveats[at].runs > 0 && points_have_value(p, at))
+            take_value(&p->table, &p->table.rows[at], &panel.cells[at]);
+    }
+    return panel;
 }
 
 /* ---- Notes ----------------------------------------------------------------------------------- */

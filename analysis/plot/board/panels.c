@@ -132,8 +132,18 @@ static bool shows_rates(const struct board_reading *r)
     return false;
 }
 
+static bool read_outages(struct board_reading *r)
+{
+    struct points p;
+    const bool good = measure_read(r, metric_of(outage_metric(r->plan->runs->contenders)), &p);
+    if (good)
+        r->outages = measure_values(r, &p);
+    table_free(&p.table);
+    return good;
+}
+
 /* A shorter timeout buys a faster failover with more false ones, so a choice shows these two. */
-static bool add_main(const struct board_reading *r)
+static bool add_main(struct board_reading *r)
 {
     const struct contenders *all = r->plan->runs->contenders;
     bool good = true;
@@ -143,7 +153,9 @@ static bool add_main(const struct board_reading *r)
         return good;
     if (shows_rates(r) && r->board->choice != UINT_MAX)
         good = add_if(r, metric_of("failover_time.p50"), has_all_values);
-    if (good && r->board->panel_count == 0 && all->study.kind != STUDY_OF_ELECTION)
+    if (good && r->board->panel_count > 0)
+        return read_outages(r);
+    if (good && all->study.kind != STUDY_OF_ELECTION)
         good = add_if(r, metric_of(outage_metric(all)), has_outages);
     return good;
 }

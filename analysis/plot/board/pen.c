@@ -140,12 +140,31 @@ void pen_ticks(const struct sheet *s, char name, const struct tick *ticks, unsig
         fprintf(s->out, "unset %ctics\n", name);
         return;
     }
-    fprintf(s->out, "set %ctics nomirror out scale %g textcolor rgb '" COLOUR_QUIET "' (", name,
-            name == 'x' ? 0.4 : 0);
+    fprintf(s->out, "set %ctics nomirror out scale %g textcolor rgb '" COLOUR_QUIET "' %s(", name,
+            name == 'x' ? 0.4 : 0, name == 'x' && !s->cells ? "offset 0, 0.3 " : "");
     for (unsigned i = 0; i < count; i++) {
         write_tick_label(s, has_labels ? ticks[i].label.text : "");
         fprintf(s->out, " %.12g%s", ticks[i].at, i + 1 < count ? ", " : ")\n");
     }
+}
+
+void pen_free_ticks(const struct sheet *s, char name, unsigned count, bool is_logarithmic,
+                    const char *format)
+{
+    if (s->cells || count == 0)
+        return;
+    const char upper = name == 'x' ? 'X' : 'Y';
+    fprintf(s->out, "if (%c_changed) set %ctics format '%s' ", name, name, format);
+    if (is_logarithmic)
+        fprintf(s->out, "autofreq logscale\n");
+    else
+        fprintf(s->out, "round_step((GPVAL_%c_MAX - GPVAL_%c_MIN) / %u.0)\n", upper, upper,
+                count > 3 ? count - 1 : 3);
+}
+
+const char *pen_format(const struct board_panel *p)
+{
+    return p->metric != NULL && p->metric->unit == UNIT_SECONDS ? "%g s" : "%g";
 }
 
 static void write_range(FILE *out, char name, const struct ruler *r)
@@ -155,8 +174,14 @@ static void write_range(FILE *out, char name, const struct ruler *r)
         fprintf(out, "set logscale %c\n", name);
 }
 
-void pen_begin_plot(const struct sheet *s, struct area area, const struct ruler *x,
-                    const struct ruler *y)
+static void write_change(FILE *out, char name, char upper, const struct ruler *r)
+{
+    fprintf(out, "%c_changed = differs(GPVAL_%c_MIN, GPVAL_%c_MAX, %.12g, %.12g)\n", name, upper,
+            upper, r->from, r->to);
+}
+
+void pen_begin_panel(const struct sheet *s, struct area area, const struct ruler *x,
+                     const struct ruler *y)
 {
     fprintf(s->out, "set lmargin at screen %.4f; set rmargin at screen %.4f\n",
             area.left / s->width, area.right / s->width);
@@ -164,6 +189,23 @@ void pen_begin_plot(const struct sheet *s, struct area area, const struct ruler 
             1 - area.top / s->height, 1 - area.bottom / s->height);
     write_range(s->out, 'x', x);
     write_range(s->out, 'y', y);
+    if (s->cells)
+        return;
+    fputs("unset border; unset tics; set key off; plot NaN # tells the ranges\n"
+          "unset label; unset arrow; unset object; set border 1\n",
+          s->out);
+    write_change(s->out, 'x', 'X', x);
+    write_change(s->out, 'y', 'Y', y);
+}
+
+void pen_only_if(const struct sheet *s, struct phrase condition)
+{
+    if (!s->cells)
+        fprintf(s->out, "if (%s) \\\n", condition.text);
+}
+
+void pen_begin_plot(const struct sheet *s)
+{
     fputs("plot NaN", s->out);
 }
 

@@ -37,12 +37,25 @@ struct phrase pen_colour(const char *colour);
 struct phrase pen_marker(const struct sheet *s, const struct board_series *series, double size);
 struct phrase pen_stroke(const char *colour, bool is_unsafe);
 
+/* Sets the place and the ranges of a panel. Whoever edits the script can change these ranges, so
+ * it then sets gnuplot's variables `x_changed` and `y_changed`. */
+void pen_begin_panel(const struct sheet *s, struct area area, const struct ruler *x,
+                     const struct ruler *y);
+/* The next command holds only under this condition, which is true for unchanged ranges. */
+void pen_only_if(const struct sheet *s, struct phrase condition);
+
 /* Sets the ticks of the axis `name`. Without `has_labels`, they have only their marks. */
 void pen_ticks(const struct sheet *s, char name, const struct tick *ticks, unsigned count,
                bool has_labels);
-/* Begins gnuplot's `plot` command for data within an area. Each layer begins with a comma. */
-void pen_begin_plot(const struct sheet *s, struct area area, const struct ruler *x,
-                    const struct ruler *y);
+/* For a changed range, gnuplot replaces these by about as many ticks of its own. `format` is one
+ * of gnuplot's. */
+void pen_free_ticks(const struct sheet *s, char name, unsigned count, bool is_logarithmic,
+                    const char *format);
+/* That format for the values of a panel. */
+const char *pen_format(const struct board_panel *p);
+
+/* Begins gnuplot's `plot` command for the data of the panel. Each layer begins with a comma. */
+void pen_begin_plot(const struct sheet *s);
 void pen_end_plot(const struct sheet *s);
 
 #endif

@@ -257,6 +257,9 @@ static void choose_scale(const struct board_reading *r, struct board_panel *p)
     const enum chart_log wish = wish_for(r, b->has_curves ? OVERLAY_Y : OVERLAY_X,
                                          (p->has_guides || is_steep) && e.least > 0);
     p->is_logarithmic = scale_choose_logarithmic(r->chart, &e, p->title, wish);
+    for (unsigned at = 0; p->is_logarithmic && at < board_cell_count(b); at++)
+        if (p->cells[at].low < p->cells[at].value / SCALE_BAR_SPAN)
+            chart_note(r->chart, "An interval that reaches the edge continues beyond it.");
     p->adds_split_brain = !b->has_curves && p == b->panels && p->fill != NULL && !p->is_logarithmic;
 }
 
@@ -446,6 +449,7 @@ bool board_read(struct database *database, struct board_plan *plan,
     if (!apply_wishes(&r))
         return false;
     board_write_csv(&r);
+    failures_blame_designs(&r);
     struct chart_panel *panel = chart_panel(chart);
     panel->board = b;
     panel->height = 0;

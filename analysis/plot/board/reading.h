@@ -29,6 +29,7 @@ struct board_reading {
     const struct caveats *caveats;  /* of each cell */
     struct board_problem *problems; /* those that occurred, the worst first */
     unsigned problem_count;
+    struct board_panel outages; /* for the CSV, if the panels of a choice replace them */
 };
 
 /* panels.c: chooses the panels, and notes what needs none. False with r->failure. */
@@ -36,6 +37,8 @@ bool panels_choose(struct board_reading *r);
 
 /* measures.c: reads a metric. Call table_free() in any case. False with r->failure. */
 bool measure_read(const struct board_reading *r, uint32_t metric, struct points *p);
+/* Only the values of such points, which no picture shows. */
+struct board_panel measure_values(const struct board_reading *r, const struct points *p);
 /* Appends the panel of such points, with its notes. */
 struct board_panel *measure_add(const struct board_reading *r, const struct points *p);
 
@@ -47,6 +50,8 @@ const char *board_words(struct chart *chart, const char *text);
 
 /* failures.c: sets the board's hazards, and the names of the series that have any. */
 void failures_find_hazards(const struct board_reading *r);
+/* If the x axis or the facets have the designs, their names take the hazards from the series. */
+void failures_blame_designs(const struct board_reading *r);
 /* Sets r->problems, and counts them in the notes. The board's first panel must be there. */
 void failures_count(struct board_reading *r);
 /* The estimated rate of false failovers, for a verdict that has it. */

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/plot/board/layout.h"
+#include "analysis/record/labels.h"
 
 #define PANEL_GAP 1.5
 #define WORD_GAP 0.5
@@ -15,7 +16,7 @@
 #define USUAL_WIDTH 44.0 /* the least one that a board chooses */
 #define FEW_ROWS 6u      /* so many get more room */
 #define BLOCK_GAP 0.7
-#define NEAR_LIMIT 0.5 /* of a limit; its line would cross the texts of a longer bar */
+#define NEAR_LIMIT 0.5 /* of a limit; close rows have no room for a gap in its line */
 
 struct column { /* of a panel */
     const struct board_panel *panel;
@@ -69,7 +70,7 @@ static struct bar bar_of(const struct board *b, const struct board_panel *p, uns
         bar.hazard = phrase_format("+ %s", hazard->name);
     }
     bar.reach = fmax(bar.end, bar.cell->high);
-    if (bar.reach > NEAR_LIMIT * bar.cell->limit)
+    if (bar.reach > NEAR_LIMIT * bar.cell->limit && board_cell_count(b) > FEW_ROWS)
         bar.reach = fmax(bar.reach, bar.cell->limit);
     return bar;
 }
@@ -287,28 +288,46 @@ static void write_letters(const struct table_part *t, const struct column *c, st
     arena_free(&arena);
 }
 
+/* Its line leaves a gap for the texts. */
+static void write_limit(const struct table_part *t, const struct column *c, const struct row *row,
+                        const struct bar *bar)
+{
+    const double limit = bar->cell->limit, y = middle_of(t, row);
+    const double distance = (place_of(c, limit) - place_of(c, bar->reach)) * c->length;
+    const bool crosses = distance > 0 && distance < texts_width(t->sheet, bar);
+    const double parts[2][2] = {{row->top, crosses ? y - SHEET_LINE / 2 : row->bottom},
+                                {y + SHEET_LINE / 2, row->bottom}};
+    for (unsigned i = 0; i < (crosses ? 2u : 1u); i++) {
+        pen_only_if(t->sheet, phrase_format("has_x(%.9g)", limit));
+        fprintf(t->sheet->out, "set arrow from %.9g, %.2f to %.9g, %.2f nohead back %s\n", limit,
+                parts[i][0], limit, parts[i][1], bar->cell->limit_style);
+    }
+}
+
 /* The texts of a row, and its marks that are no data. */
 static void write_texts(const struct table_part *t, const struct column *c, const struct row *row)
 {
     const struct sheet *s = t->sheet;
     const struct bar bar = bar_of(t->board, c->panel, row->at);
     const struct board_cell *cell = bar.cell;
-    const double x = cell_has_value(cell) ? ruler_clip(&c->ruler, bar.reach) : c->ruler.from;
+    const double x = cell_has_value(cell) ? bar.reach : 0;
     const double y = middle_of(t, row);
     const double offsets[] = {WORD_GAP, 2 * WORD_GAP + pen_width(s, cell->text, type_of(cell))};
     struct phrase places[2];
     for (unsigned i = 0; i < 2; i++)
-        places[i] = phrase_format("%.9g, %.2f offset screen %.4f, 0", x, y, offsets[i] / s->width);
+        places[i] = phrase_format("clip_x(%.9g), %.2f offset screen %.4f, 0", x, y,
+                                  offsets[i] / s->width);
     pen_text_at(s, places[0], cell->text, cell->state == CELL_EMPTY ? COLOUR_QUIET : COLOUR_INK,
                 type_of(cell));
     pen_text_at(s, places[1], bar.hazard.text, colours[COLOUR_SPLIT_BRAIN].fill, TYPE_LEFT);
     if (cell_has_value(cell) && ruler_holds(&c->ruler, cell->limit))
-        fprintf(s->out, "set arrow from %.9g, %.2f to %.9g, %.2f nohead back %s\n", cell->limit,
-                row->top, cell->limit, row->bottom, cell->limit_style);
+        write_limit(t, c, row, &bar);
     for (size_t i = 0; i < c->panel->overlay_count; i++) {
         const struct board_point *p = &c->panel->overlay[i];
-        if (p->y == row->number && ruler_holds(&c->ruler, p->x))
-            fprintf(s->out, "set label \"\" at %.9g, %.2f point %s front\n", p->x, y, p->style);
+        if (p->y != row->number || !ruler_holds(&c->ruler, p->x))
+            continue;
+        pen_only_if(s, phrase_format("has_x(%.9g)", p->x));
+        fprintf(s->out, "set label \"\" at %.9g, %.2f point %s front\n", p->x, y, p->style);
     }
 }
 
@@ -333,12 +352,26 @@ static bool write_data(const struct table_part *t, const struct column *c)
     return has_values;
 }
 
+/* With a changed range, any bar can reach the end of the axis, and its texts need room there. */
+static void begin_panel(const struct table_part *t, const struct column *c, double top,
+                        double height)
+{
+    const struct sheet *s = t->sheet;
+    const double shortest = c->width - (least_width(t, c->panel) - AXIS_MIN);
+    pen_begin_panel(s, (struct area){c->left, top, c->left + c->length, top + height}, &c->ruler,
+                    &(struct ruler){.from = height});
+    fprintf(s->out, "if (x_changed) set rmargin at screen %.4f\n",
+            (c->left + fmin(shortest, c->length)) / s->width);
+}
+
 /* An axis that does not begin at 0 has points instead of bars. */
 static void write_panel(const struct table_part *t, const struct column *c, double top,
                         double height)
 {
     const struct sheet *s = t->sheet;
     const double half = fmin(0.36 * t->pitch, 0.95);
+    if (!s->cells)
+        begin_panel(t, c, top, height);
     for (struct row row = {0}; next_row(t, &row);)
         if (s->cells)
             write_letters(t, c, bar_of(t->board, c->panel, row.at), top + middle_of(t, &row));
@@ -348,9 +381,10 @@ static void write_panel(const struct table_part *t, const struct column *c, doub
         return;
     const bool has_values = write_data(t, c);
     pen_ticks(s, 'x', c->ruler.ticks, has_values ? c->ruler.count : 0, true);
-    fputs("unset ytics; unset grid\n", s->out);
-    pen_begin_plot(s, (struct area){c->left, top, c->left + c->length, top + height}, &c->ruler,
-                   &(struct ruler){.from = height});
+    pen_free_ticks(s, 'x', has_values ? c->ruler.count : 0, c->ruler.is_logarithmic,
+                   pen_format(c->panel));
+    fputs("unset grid\n", s->out);
+    pen_begin_plot(s);
     if (has_values && c->ruler.from == 0)
         fprintf(s->out,
                 ", \\\n    $rows using 1:5:(0):1:($5 - %.2f):($5 + %.2f):6 with boxxyerror "
@@ -370,6 +404,17 @@ static void write_panel(const struct table_part *t, const struct column *c, doub
     pen_end_plot(s);
 }
 
+/* The heading names both parts of a bar, in the order of their numbers. */
+static double write_heading(const struct table_part *t, const struct column *c, double top)
+{
+    struct board_panel p = *c->panel;
+    const struct phrase both = phrase_format("%s + " LABEL_SPLIT_BRAIN, p.title);
+    for (unsigned at = 0; at < board_cell_count(t->board); at++)
+        if (bar_of(t->board, c->panel, at).end > p.cells[at].value)
+            p.title = both.text;
+    return pen_heading(t->sheet, c->left, top, c->width, &p);
+}
+
 static double write_part(const struct table_part *t, double top)
 {
     const struct sheet *s = t->sheet;
@@ -378,7 +423,7 @@ static double write_part(const struct table_part *t, double top)
     while (next_row(t, &last))
         continue;
     for (const struct column *c = t->columns; c < t->columns + t->count; c++)
-        headings = fmax(headings, pen_heading(s, c->left, top, c->width, c->panel));
+        headings = fmax(headings, write_heading(t, c, top));
     headings = fmax(headings, pen_paragraph(s, SHEET_EDGE, top, t->headings + t->names - WORD_GAP,
                                             t->board->series_heading, COLOUR_QUIET, TYPE_LEFT));
     top += headings + pen_space(s, 0.4);

@@ -13,6 +13,8 @@ static void add_cell(struct extent *e, const struct board *b, const struct board
     const struct board_cell *cell = &p->cells[at];
     extent_add(e, cell->limit, NAN, NAN);
     extent_add(e, cell->value, NAN, cell->high);
+    if (p->kind == PANEL_METRIC && p->is_logarithmic && cell->value > 0)
+        extent_add(e, fmax(cell->low, cell->value / SCALE_BAR_SPAN), NAN, NAN);
     if (p->adds_split_brain && b->hazards[at].time > 0)
         extent_add(e, cell->value + b->hazards[at].time, NAN, NAN);
 }

@@ -49,10 +49,9 @@ static void state_choice(const struct board_reading *r)
     if (r->board->has_curves)
         chart_note(chart, "A ring marks the choice.");
     const bool beats_shorter = v->too_short != GROUP_NONE && v->too_short != choice;
-    if (r->plan->shows_timeouts && beats_shorter && r->request->title == NULL)
-        chart->reason
-            = chart_words(chart, "Shortest timeout with estimated false failovers below %s",
-                          rate_limit_words(v->checks.objectives[choice].rate_limit).text);
+    if (r->plan->shows_timeouts && beats_shorter)
+        chart_note(chart, "It has the shortest timeout with estimated false failovers below %s.",
+                   rate_limit_words(v->checks.objectives[choice].rate_limit).text);
 }
 
 /* "Bully and Lease", if only one or two of the series had split brain; or NULL. */
@@ -63,6 +62,9 @@ static const char *few_with_split_brain(const struct board_reading *r)
     const struct factor *factor = factors_first(&r->plan->factors, FACTOR_SERIES);
     const char *names = "";
     unsigned count = 0;
+    const struct board_panel *last = &b->panels[b->panel_count - 1];
+    if (b->has_curves && last->size_name == NULL) /* no panel shows it */
+        return NULL;
     if (factor == NULL || !factor->competes) /* a condition, such as "30% loss", has nothing */
         return NULL;
     for (unsigned series = 0; series < b->series_count; series++) {
@@ -78,6 +80,30 @@ static const char *few_with_split_brain(const struct board_reading *r)
     const bool are_few = count > 0 && count <= 2 && count < b->series_count;
     const bool are_plain = b->series_heading == NULL && strlen(names) <= NAMES_BYTES;
     return are_few && are_plain && !b->omits_runs ? names : NULL;
+}
+
+/* "Only PreVote off, CheckQuorum on had false failovers", if the panel of a problem has only one
+ * bar; or NULL. */
+static const char *only_row_with_problem(const struct board_reading *r)
+{
+    const struct board *b = r->board;
+    const struct board_panel *p = &b->panels[b->panel_count - 1];
+    unsigned found = 0, with = 0, without = 0;
+    if (b->has_curves || p->kind != PANEL_SHARE || b->omits_runs || b->series_heading != NULL)
+        return NULL;
+    for (unsigned at = 0; at < board_cell_count(b); at++) {
+        if (r->caveats[at].runs > 0 && (!cell_has_value(&p->cells[at]) || r->caveats[at].untested))
+            return NULL;
+        found = p->cells[at].value > 0 ? at : found;
+        with += p->cells[at].value > 0;
+        without += p->cells[at].value == 0;
+    }
+    const char *block = b->facets[found % b->facet_count].heading;
+    const char *name = chart_words(r->chart, "%s%s%s", block, *block != '\0' ? ", " : "",
+                                   b->series[found / b->facet_count].name);
+    if (with != 1 || without == 0 || strlen(name) > SETTINGS_BYTES)
+        return NULL;
+    return chart_words(r->chart, "Only “%s” had %s", name, p->problem);
 }
 
 /* "Downtime by packet loss: only Bully had split brain" */
@@ -101,7 +127,8 @@ static const char *describe(const struct board_reading *r)
 
 void title_choose(const struct board_reading *r)
 {
-    r->chart->subject = describe(r);
+    const char *finding = only_row_with_problem(r);
+    r->chart->subject = finding != NULL ? finding : describe(r);
     if (r->board->choice != UINT_MAX)
         state_choice(r);
 }

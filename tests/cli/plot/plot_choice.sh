@@ -26,6 +26,12 @@ timeout=$(sed -E 's/.*failure_timeout=([0-9]+)(m?s).*/\1 \2/' <<<"$answer")
 says "\"Choose Raft with failure timeout $timeout\"" "\"$failover\"" 'set logscale x'
 says 'false failovers below 1 a month' '"Bully (split brain)"' '"none seen"' '"too many"'
 rings 2 # one in each panel
+says '3 nodes, 12 runs each"' # the line of setup
+inside s.csv matches '^"downtime.total","","Raft",4,[0-9]'
+caption=$("$conclave" plot s.db -o s.gp 2>&1 | tr -s ' ')
+ends_with 0 compare s.db
+warnings=$(sed '/^$/,$d' out | grep -vE '^  [A-Z][a-z ]*:  ' | paste -sd ' ' | tr -s ' ')
+[[ $caption == *"$warnings"* ]] || fail "the caption lacks the answer of compare: $caption"
 drawn=$(awk -F, '/^"false failovers per day","","Raft"/ { printf "%.4g\n", $5 }' s.csv | paste -sd ' ')
 ends_with 0 compare s.db --json
 judged=$(query "SELECT printf('%.4g', value ->> '\$.false_failovers_per_day.value') FROM answer, json_each(j, '\$[0].variants') LIMIT 5" | paste -sd ' ')

@@ -293,7 +293,7 @@ matches '^ Network latency +Downtime'
 ends_with 1 sweep crash.yaml --vary raft.pre_vote=false,true --vary raft.check_quorum=false,true --vary network.loss=0%,1%,2% --set 'objectives=["failover_time.p99 < 9s"]' --runs 2 --db four.db
 draws four.db --metric failover_time.p99
 equal 'four variants of one algorithm' "$(curves)" '1 2 3 4'
-equal 'places of the signs' "$(grep -o '^set label "?" at first [-0-9.e]*, first [0-9.]* left' out | sort -u | wc -l)" 12
+equal 'places of the signs' "$(grep -o '^set label "?" at first [-0-9.e]*, first [0-9.]* offset [^l]* left' out | sort -u | wc -l)" 12
 
 # A pause after the end of the election changes nothing, so the curves coincide.
 ends_with 0 sweep crash.yaml --set 'faults=[{at: 1s, crash: leader}, {at: 5s, for: 1ms, pause: follower}]' --vary faults.1.for=1ms,2ms --vary cluster.nodes=3,5,7 --seed 1 --db same.db

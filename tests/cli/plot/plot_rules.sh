@@ -47,6 +47,21 @@ inside plot.gp says '"Raft"' '"Bully (split brain)"'
 draws curves.db --variant 'raft, 0% loss' --variant 'bully, 0% loss' --kind distribution
 equal 'dotted distributions' "$(sed -n 's/^set linetype \([0-9]*\) dashtype (.*/\1/p' plot.gp)" 2
 
+# ---- The name of the design has the sign, wherever it stands ----
+ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary network.loss=0%,5% --vary cluster.nodes=3,4,5 --runs 1 --db grid.db
+for view in 'curves.db --x=algorithm' 'grid.db --y=algorithm --x=cluster.nodes'; do
+    read -ra options <<<"$view"
+    draws "${options[@]}" --series network.loss --metric downtime.total
+    inside plot.gp says 'Bully (split brain)"'
+    inside plot.gp omits 'loss (split brain)' '% (split brain)' 'had split brain'
+done
+
+# ---- The line of setup tells the order of the faults ----
+sed '/loss burst/d; s/name: [a-z]*, //; $ a hiccups: [{pause: all, every: 10s, for: 10ms}]' s.yaml >two.yaml
+ends_with 0 sweep two.yaml --vary algorithm=raft,bully --runs 1 --db two.db
+draws two.db
+inside plot.gp says '"The leader crashes, then is isolated, with stalls; '
+
 # ---- No title is a file's name, and --no-notes omits only the line of setup ----
 for kind in overview distribution heatmap trade-off lanes leadership storm terms; do
     draws curves.db --kind $kind
@@ -74,6 +89,38 @@ draws curves.db --metric downtime.total --log none --y-range 0s..200s
 gnuplot plot.gp >asked.svg
 places() { grep -o "<use xlink:href='#gpPt[0-9]*' transform='[^']*'" "$1"; texts "$1" | grep ' 100 s$'; }
 [ "$(places asked.svg | wc -l)" = 10 ] && [ "$(places edited.svg)" = "$(places asked.svg)" ] || fail "the edited script is false" edited.svg
+
+# edited SED: the texts of plot.gp with that change; all of them must lie in the picture
+edited() {
+    sed -E "$1" plot.gp | gnuplot >edited.svg
+    texts edited.svg >out
+    omits 'translate\(-' ',-[0-9]'
+}
+draws curves.db --metric downtime.total --log none
+edited 's/^set yrange .*/set yrange [0:0.06]/'
+matches ' 0.04 s$' ' Bully \(split brain\)$'
+draws rows.db
+edited 's/^set xrange .*/set xrange [0:0.06]/'
+matches ' 0.04 s$' 'split brain$'
+width=$(grep -o 'viewBox="[0-9 ]*"' edited.svg | cut -d' ' -f3)
+awk -F'[(,]' -v width="$width" '$2 > width { exit 1 }' out || fail "a text has left the picture"
+
+# ---- A name stands at the last point of a range, also if the rate's rounding exceeds it ----
+draws curves.db --variant lease --variant raft --metric downtime.total --log none --x-range 0%..5%
+name=$(grep '^set label "Lease"' plot.gp | grep -o 'first [0-9.]*')
+draws curves.db --variant lease --variant raft --metric downtime.total --log none --x-range 0%..6%
+equal 'the height of a name' "$name" "$(grep '^set label "Lease"' plot.gp | grep -o 'first [0-9.]*')"
+
+# ---- A band that leaves its panel has short edges, because gnuplot clips long ones wrongly ----
+draws curves.db --metric downtime.total --log none --y-range 0s..1s
+awk '/^set object polygon/ && gsub(/ to /, "") > 12 { found = 1 } END { exit !found }' plot.gp || fail "long edges" plot.gp
+
+# ---- A logarithmic axis holds the lower ends of the intervals ----
+for size in 8.5cm 800; do
+    draws curves.db --metric downtime.total --log y --size $size --csv log.csv
+    from=$(sed -n 's/^set yrange \[\([^:]*\):.*/\1/p' plot.gp)
+    awk -F, -v from="$from" 'NR > 1 && $6 > $5 / 3 && $6 < from { exit 1 }' log.csv || fail "$from cuts an interval" log.csv
+done
 
 # ---- One column of a paper ----
 for name in curves rows; do
