@@ -57,7 +57,8 @@ for view in 'curves.db --x=algorithm' 'grid.db --y=algorithm --x=cluster.nodes';
 done
 
 # ---- The line of setup tells the order of the faults ----
-sed '/loss burst/d; s/name: [a-z]*, //; $ a hiccups: [{pause: all, every: 10s, for: 10ms}]' s.yaml >two.yaml
+sed '/loss burst/d; s/name: [a-z]*, //' s.yaml >two.yaml
+echo 'hiccups: [{pause: all, every: 10s, for: 10ms}]' >>two.yaml
 ends_with 0 sweep two.yaml --vary algorithm=raft,bully --runs 1 --db two.db
 draws two.db
 inside plot.gp says '"The leader crashes, then is isolated, with stalls; '
