@@ -117,8 +117,8 @@ draws curves.db --metric downtime.total --log none --y-range 0s..1s
 awk '/^set object polygon/ && gsub(/ to /, "") > 12 { found = 1 } END { exit !found }' plot.gp || fail "long edges" plot.gp
 
 # ---- A logarithmic axis holds the lower ends of the intervals ----
-for size in 8.5cm 800; do
-    draws curves.db --metric downtime.total --log y --size $size --csv log.csv
+for metric in downtime.total leader_changes; do
+    draws curves.db --metric $metric --log y --size 8.5cm --csv log.csv
     from=$(sed -n 's/^set yrange \[\([^:]*\):.*/\1/p' plot.gp)
     awk -F, -v from="$from" 'NR > 1 && $6 > $5 / 3 && $6 < from { exit 1 }' log.csv || fail "$from cuts an interval" log.csv
 done
