@@ -17,7 +17,18 @@
 
 #define SEAL_START "Conclave replaces this file only while it is unedited"
 #define SEAL_SIZE 160
+#define DIGITS "0123456789"
 #define FIX "remove or rename the file, or give the output another name"
+
+/* A text chunk: its length, type, keyword, value and CRC. It directly follows the header. */
+#define PNG_MARK "\0\0\0\x11tEXtSoftware\0Conclave\x62\x60\xe4\xe9"
+#define PNG_MARK_READ "\x11tEXtSoftware Conclave" /* as read_text() gives it */
+#define PNG_MARK_AT 33
+/* A comment. It stands before the last keyword, where it moves no object. */
+#define PDF_MARK "% Written by Conclave\n"
+#define PDF_LAST_KEYWORD "startxref"
+/* The columns that chart_csv_block() appends. */
+#define CSV_CAVEATS ",at_least,untested_runs"
 
 static const struct kind_info {
     enum output_kind kind;
@@ -40,36 +51,31 @@ static const struct kind_info {
 /* What tells the outputs without a seal from other programs' files of the same format. */
 static const struct signature {
     enum output_kind kind;
-    const char *start;       /* for output_starts_like() */
-    const char *has, *lacks; /* anywhere in the file; or NULL */
+    const char *start; /* for output_starts_like() */
+    const char *has;   /* anywhere in the file; or NULL */
 } signatures[] = {
     {OUTPUT_JUNIT,
      .start = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite name=\"*\" "
-              "tests=\"%\" failures=\"%\" errors=\"0\" "},
-    {OUTPUT_TRACE, .start = "%.% #% "},
-    {OUTPUT_TRACE, .start = "%.% ! "},
+              "tests=\"%\" failures=\"%\" errors=\"0\" time=\"%.%\" skipped=\"%\">\n"},
+    {OUTPUT_TRACE, .start = "@ #% "},
+    {OUTPUT_TRACE, .start = "@ ! "},
     {OUTPUT_TRACE, .start = "{\"displayTimeUnit\":\"ms\",\"otherData\":{\"scenario\":"},
     {OUTPUT_TRACE, .start = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n\n"},
     {OUTPUT_PICTURE, .start
                      = "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 % %\" width=\"%\" "
                        "height=\"%\" role=\"img\" font-family=\"sans-serif\">\n"},
-    /* plot/gnuplot.c changes the diamond of each SVG, and the date of each PDF. */
-    {OUTPUT_PICTURE, "<?xml ", .has = "<desc>Produced by GNUPLOT ", .lacks = GNUPLOT_OWN_DIAMOND},
-    {OUTPUT_PICTURE, "*PDF-", .has = "/CreationDate (D:" DATE_OF_PDF},
-    {OUTPUT_CSV, .start = CSV_OF_BOARD},
-    {OUTPUT_CSV, .start = CSV_OF_RUN_VALUES},
-    {OUTPUT_CSV, .start = CSV_OF_HEATMAP},
-    {OUTPUT_CSV, .start = CSV_OF_LANES},
-    {OUTPUT_CSV, .start = CSV_OF_LEADERSHIP},
+    {OUTPUT_PICTURE, "<?xml ", .has = SHRUNK_DIAMOND},
+    {OUTPUT_PICTURE, "*PDF-", .has = PDF_MARK PDF_LAST_KEYWORD},
+    {OUTPUT_CSV, .start = CSV_OF_BOARD "\n"},
+    {OUTPUT_CSV, .start = CSV_OF_RUN_VALUES "\n"},
+    {OUTPUT_CSV, .start = CSV_OF_HEATMAP CSV_CAVEATS "\n"},
+    {OUTPUT_CSV, .start = CSV_OF_HEATMAP ",metric" CSV_CAVEATS "\n"},
+    {OUTPUT_CSV, .start = CSV_OF_LANES "\n"},
+    {OUTPUT_CSV, .start = CSV_OF_LEADERSHIP "\n"},
     {OUTPUT_CSV, .start = CSV_OF_OBSERVED_LEADERSHIP "\n"},
-    {OUTPUT_CSV, .start = CSV_OF_STORM},
+    {OUTPUT_CSV, .start = CSV_OF_STORM "\n"},
     {OUTPUT_CSV, .start = CSV_OF_TERMS "\n"},
-    {OUTPUT_CSV, .start = CSV_OF_TRADE_OFF},
-    /* A command also replaces the file that it wrote up to 0.14.0. */
-    {OUTPUT_CSV, .start = "label,estimate,low,high,runs"},
-    {OUTPUT_CSV, .start = "series,time_s,share_percent,label"},
-    {OUTPUT_CSV, .start = "series,x,estimate,low,high,runs,value,label"},
-    {OUTPUT_CSV, .start = "series,x,x_low,x_high,y,y_low,y_high,best,runs,label"},
+    {OUTPUT_CSV, .start = CSV_OF_TRADE_OFF CSV_CAVEATS "\n"},
     {OUTPUT_HTML, "<!doctype html>\n<html lang=\"en\">\n<head>\n",
      .has = " — Conclave</title>\n<style>\n"},
     {OUTPUT_HTML, "<!doctype html>\n<html lang=\"en\">\n<head>\n",
@@ -185,18 +191,73 @@ bool output_kind_is_seal(const char *line)
     return strncmp(line, "# " SEAL_START, strlen("# " SEAL_START)) == 0;
 }
 
+/* ---- Marks in pictures ----------------------------------------------------------------------- */
+
+static bool is_png(const char *bytes, size_t size)
+{
+    return size >= PNG_MARK_AT && memcmp(bytes, "\x89PNG", strlen("\x89PNG")) == 0;
+}
+
+/* An image editor can keep the chunk, but moves it. */
+static bool has_png_mark(const char *text)
+{
+    enum { BLANKS = 3 }; /* the high bytes of the chunk's length */
+    const size_t size = strlen(text);
+    return is_png(text, size) && size > PNG_MARK_AT + BLANKS
+           && output_starts_like(text + PNG_MARK_AT + BLANKS, PNG_MARK_READ);
+}
+
+/* 0 if the bytes are no PDF. */
+static size_t place_of_pdf_mark(const char *bytes, size_t size)
+{
+    const size_t length = strlen(PDF_LAST_KEYWORD);
+    if (size < length || memcmp(bytes, "%PDF-", strlen("%PDF-")) != 0)
+        return 0;
+    size_t at = size - length;
+    while (at > 0 && memcmp(bytes + at, PDF_LAST_KEYWORD, length) != 0)
+        at--;
+    return at;
+}
+
+static bool write_with_mark(const char *bytes, size_t size, size_t at, const char *mark,
+                            size_t mark_size, FILE *file)
+{
+    return fwrite(bytes, 1, at, file) == at && fwrite(mark, 1, mark_size, file) == mark_size
+           && fwrite(bytes + at, 1, size - at, file) == size - at;
+}
+
+bool output_kind_write_picture(const char *bytes, size_t size, FILE *file)
+{
+    if (is_png(bytes, size))
+        return write_with_mark(bytes, size, PNG_MARK_AT, PNG_MARK, sizeof PNG_MARK - 1, file);
+    const size_t at = place_of_pdf_mark(bytes, size);
+    if (at > 0)
+        return write_with_mark(bytes, size, at, PDF_MARK, strlen(PDF_MARK), file);
+    return fwrite(bytes, 1, size, file) == size;
+}
+
 /* ---- Signatures ------------------------------------------------------------------------------ */
+
+/* The length of a time as in a trace, which has nanoseconds; or 0. */
+static size_t time_length(const char *text)
+{
+    enum { DECIMALS = 9 };
+    const size_t whole = strspn(text, DIGITS);
+    if (whole == 0 || text[whole] != '.' || strspn(text + whole + 1, DIGITS) != DECIMALS)
+        return 0;
+    return whole + 1 + DECIMALS;
+}
 
 bool output_starts_like(const char *text, const char *pattern)
 {
     for (; *pattern != '\0'; pattern++) {
         if (*pattern == '*') {
             text += strcspn(text, (const char[]){pattern[1], '\0'});
-        } else if (*pattern == '%') {
-            const size_t digits = strspn(text, "0123456789");
-            if (digits == 0)
+        } else if (*pattern == '%' || *pattern == '@') {
+            const size_t length = *pattern == '%' ? strspn(text, DIGITS) : time_length(text);
+            if (length == 0)
                 return false;
-            text += digits;
+            text += length;
         } else if (*text++ != *pattern) {
             return false;
         }
@@ -206,19 +267,7 @@ bool output_starts_like(const char *text, const char *pattern)
 
 static bool has_signature(const char *text, const struct signature *s)
 {
-    if (!output_starts_like(text, s->start) || (s->has != NULL && strstr(text, s->has) == NULL))
-        return false;
-    return s->lacks == NULL || strstr(text, s->lacks) == NULL;
-}
-
-/* Our PNG files have no mark. But gnuplot's cairo writes only a background colour between the
- * header and the pixels, unlike cameras, screenshot tools and image editors. */
-static bool is_png_of_cairo(const char *text)
-{
-    enum { SECOND_CHUNK = 37, THIRD_CHUNK = 55, NAME_LENGTH = 4 };
-    return strlen(text) >= THIRD_CHUNK + NAME_LENGTH && memcmp(text, "\x89PNG", NAME_LENGTH) == 0
-           && memcmp(text + SECOND_CHUNK, "bKGD", NAME_LENGTH) == 0
-           && memcmp(text + THIRD_CHUNK, "IDAT", NAME_LENGTH) == 0;
+    return output_starts_like(text, s->start) && (s->has == NULL || strstr(text, s->has) != NULL);
 }
 
 /* ---- The rule -------------------------------------------------------------------------------- */
@@ -226,7 +275,7 @@ static bool is_png_of_cairo(const char *text)
 /* NULL if the text is no unedited output of Conclave. Normalises the text. */
 static const struct kind_info *recognise(char *text)
 {
-    if (is_png_of_cairo(text))
+    if (has_png_mark(text))
         return info_of(OUTPUT_PICTURE);
     normalise(text);
     for (size_t i = 0; i < sizeof signatures / sizeof *signatures; i++)

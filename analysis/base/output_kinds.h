@@ -25,7 +25,8 @@ enum output_kind {
     OUTPUT_PROBE = 1 << 10 /* the recording of `probe` */
 };
 
-/* The first columns of each CSV file of a plot. A CSV file has no other place for a mark. */
+/* The columns of each CSV file of a plot. Such a file has no other place for a mark, so its whole
+ * heading must match. */
 #define CSV_OF_BOARD "metric,facet,series,x,estimate,low,high,runs,at_least,untested_runs"
 #define CSV_OF_RUN_VALUES "label,run,value,at_least"
 #define CSV_OF_HEATMAP "x,y,estimate,low,high,runs,x_value,y_value"
@@ -36,18 +37,21 @@ enum output_kind {
 #define CSV_OF_TERMS "time,node,term"
 #define CSV_OF_TRADE_OFF "label,x,x_low,x_high,y,y_low,y_high,chosen,runs,x_metric,y_metric"
 
-/* In the plots that gnuplot draws, Conclave replaces this text of an SVG, and sets this date of
- * a PDF. */
-#define GNUPLOT_OWN_DIAMOND "id='gpPt11' stroke='currentColor' transform='rotate(45)'"
-#define DATE_OF_PDF "20000101000000"
+/* plot/gnuplot.c writes this text into each SVG. gnuplot itself never does. */
+#define SHRUNK_DIAMOND "id='gpPt11' transform='rotate(45) scale(0.75)'"
 
 /* Whether an output of one of the `kinds` may replace this regular file, which can be missing.
  * False after *failure, whose message begins with `writer`, such as "--junit". */
 bool output_kinds_may_replace(unsigned kinds, const char *path, const char *writer,
                               struct failure *failure);
 
-/* In the pattern, `%` is a number, and `*` is a text up to the next character of the pattern. */
+/* In the pattern, `%` is a number, `@` is a time with nine decimals, and `*` is a text up to the
+ * next character of the pattern. */
 bool output_starts_like(const char *text, const char *pattern);
+
+/* Writes a complete picture of gnuplot, and adds Conclave's mark to a PNG or PDF. False: errno says
+ * why. */
+bool output_kind_write_picture(const char *bytes, size_t size, FILE *file);
 
 /* Appends the seal to a complete file, if its kind has one. The stream's descriptor must allow
  * reading. False: errno says why. */

@@ -235,22 +235,22 @@ static bool ended_well(const char *messages, int status, struct failure *failure
  * bytes. */
 static void remove_date(char *picture, size_t size)
 {
-    static const char key[] = "/CreationDate (D:";
+    static const char key[] = "/CreationDate (D:", date[] = "20000101000000";
     const size_t length = sizeof key - 1;
     if (size < 5 || memcmp(picture, "%PDF-", 5) != 0)
         return;
     for (size_t i = 0; i + length < size; i++)
         if (memcmp(picture + i, key, length) == 0)
             for (size_t k = i + length; k < size && isdigit((unsigned char) picture[k]); k++)
-                picture[k] = DATE_OF_PDF[(k - i - length) % 14];
+                picture[k] = date[(k - i - length) % 14];
 }
 
 /* In an SVG, gnuplot's diamond is a turned square, and so 1.4 times as wide as in other formats.
  * The square has its own stroke, so the scale can take the place of that attribute. */
 static void shrink_diamonds(char *picture, size_t size)
 {
-    static const char turned[] = GNUPLOT_OWN_DIAMOND;
-    static const char shrunk[] = "id='gpPt11' transform='rotate(45) scale(0.75)'          ";
+    static const char turned[] = "id='gpPt11' stroke='currentColor' transform='rotate(45)'";
+    static const char shrunk[] = SHRUNK_DIAMOND "          ";
     _Static_assert(sizeof turned == sizeof shrunk, "the picture keeps its size");
     for (size_t i = 0; i + sizeof turned <= size; i++)
         if (memcmp(picture + i, turned, sizeof turned - 1) == 0) {
@@ -287,7 +287,7 @@ static bool hand_over(struct received *picture, enum canvas_medium medium, FILE 
                                    "install one that has it, or write SVG");
     remove_date(picture->bytes, picture->size);
     shrink_diamonds(picture->bytes, picture->size);
-    return fwrite(picture->bytes, 1, picture->size, to) == picture->size
+    return output_kind_write_picture(picture->bytes, picture->size, to)
            || errno == EPIPE /* the reader of a pipe has left, as in `… | head` */
            || failure_set(failure, "writing the plot: %s", strerror(errno));
 }

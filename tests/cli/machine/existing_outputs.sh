@@ -3,7 +3,7 @@
 # inputs_stay.sh has the files that the same command reads.
 # shellcheck source=tests/library
 source "$(dirname "$0")/../../library"
-needs sqlite3 gnuplot
+needs sqlite3 gnuplot python3
 mkdir "$work/files"
 cd "$work/files"
 samples=$root/tests/unit/import/samples
@@ -105,10 +105,23 @@ spares by-hand.csv probe --duration 1ms -o by-hand.csv
 ends_with 0 sweep failing.yaml --set 'expect=[]' --vary cluster.nodes=3,5 --vary network.loss=0%,1% --runs 3 --db grid.db
 ends_with 0 logs p.log --db night.db
 for plot in 'grid.db --kind '{overview,distribution,downtime,sensitivity,heatmap,lanes,trade-off} \
+    'grid.db --kind heatmap --metric elections --metric downtime.total' \
     'r.db --kind '{leadership,storm,terms} 'night.db --kind leadership'; do
     read -ra words <<<"$plot"
     ends_with 0 plot "${words[@]}" --csv each.csv
 done
+ends_with 0 plot r.db --kind terms --csv each.csv
+
+# The mark leaves a PNG valid: gnuplot's chunks follow it, and its checksum is right.
+ends_with 0 plot r.db --kind leadership -o marked.png
+python3 - <<'END' || fail "marked.png is damaged"
+import struct, zlib
+rest = open("marked.png", "rb").read()[8:]
+while rest:
+    end = 8 + struct.unpack(">I", rest[:4])[0]
+    assert struct.pack(">I", zlib.crc32(rest[4:end])) == rest[end:end + 4]
+    rest = rest[end + 4:]
+END
 
 spares failing.yaml fuzz s.yaml -o failing.yaml
 
@@ -122,17 +135,26 @@ rm link.md
 changes_nothing ends_with 2 run s.yaml --db etcd-a.yml
 
 # Another program's file of the same format is no earlier output.
-for terminal in svg pdfcairo; do
+for terminal in svg pdfcairo pngcairo; do
     gnuplot -e "set terminal $terminal; plot x" >"theirs.${terminal%cairo}"
     spares "theirs.${terminal%cairo}" plot r.db --kind leadership -o "theirs.${terminal%cairo}"
 done
-printf '\x89PNG\r\n\x1a\n%060d' 0 >theirs.png
-spares theirs.png plot r.db --kind leadership -o theirs.png
-printf 'time,node,term,comment\n1,a,1,mine\n' >theirs.csv
-spares theirs.csv plot r.db --kind terms --csv theirs.csv
+# Another tool has changed the quotes, or has a fixed date, too.
+tr "'" '"' <theirs.svg >cleaned.svg
+spares cleaned.svg plot r.db --kind leadership -o cleaned.svg
+printf '%%PDF-1.4\n/CreationDate (D:20000101000000+00)\nstartxref\n0\n%%%%EOF\n' >dated.pdf
+spares dated.pdf plot r.db --kind leadership -o dated.pdf
+for heading in time,node,term,comment label,estimate,low,high,runs,source label,run,value,at_least,notes; do
+    echo "$heading" >theirs.csv
+    spares theirs.csv plot r.db --kind terms --csv theirs.csv
+done
+for note in '1.5 #1 priority' '2.0 ! urgent'; do
+    echo "$note" >notes.txt
+    spares notes.txt run s.yaml --trace notes.txt
+done
 printf '<!doctype html>\n<html lang="en">\n<head>\n<title>On Conclave</title>\n' >theirs.html
 spares theirs.html report r.db -o theirs.html
-printf '<?xml version="1.0" encoding="UTF-8"?>\n<testsuites>\n  <testsuite name="a" tests="1">\n' >theirs.xml
+printf '<?xml version="1.0" encoding="UTF-8"?>\n<testsuites>\n  <testsuite name="a" tests="1" failures="0" errors="0" time="0.1">\n' >theirs.xml
 spares theirs.xml run s.yaml --junit theirs.xml
 
 # Line ends and a byte order mark are no edit, and a title may have any characters.

@@ -78,7 +78,3 @@ matches '^set logscale y'
 same 'all points' "$(query 'SELECT count(*) FROM drawn')" "$(block points 5 | grep -vc NaN)"
 draws timeouts.db --kind trade-off --y elections --log none
 omits '^set logscale y'
-
-# ---- A command replaces the file that it wrote with the columns of 0.14.0 ----
-echo 'label,estimate,low,high,runs,metric,at_least,untested_runs' >drawn.csv
-draws rows.db
