@@ -8,6 +8,7 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -214,6 +215,19 @@ bool output_may_replace(const char *path, unsigned kinds, const char *option,
                                        failure);
 }
 
+/* Other commands choose their format by these endings. Any other name can be a page's. */
+static bool suits_html(const char *path, struct failure *failure)
+{
+    static const char *const endings[]
+        = {".md", ".txt", ".json", ".csv", ".yaml", ".yml", ".svg", ".png", ".pdf"};
+    const char *dot = strrchr(path, '.');
+    for (size_t i = 0; dot != NULL && i < sizeof endings / sizeof *endings; i++)
+        if (strcasecmp(dot, endings[i]) == 0)
+            return failure_set_user(
+                failure, "%s: this command writes only HTML; use .html instead of %s", path, dot);
+    return true;
+}
+
 bool output_open(struct output *o, const char *path, enum output_kind kind, struct failure *failure)
 {
     *o = (struct output){.kind = kind};
@@ -222,7 +236,7 @@ bool output_open(struct output *o, const char *path, enum output_kind kind, stru
         return true;
     }
     return claims_allow_output(path, failure) && output_may_replace(path, kind, NULL, failure)
-           && open_file(o, path, failure);
+           && (kind != OUTPUT_HTML || suits_html(path, failure)) && open_file(o, path, failure);
 }
 
 bool output_open_new(struct output *o, const char *path, enum output_kind kind,

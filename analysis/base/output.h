@@ -33,7 +33,8 @@ bool output_may_replace(const char *path, unsigned kinds, const char *option,
 bool output_exists(const char *path);
 
 /* Opens a file for writing. "-" means standard output. It refuses an input of the command,
- * another output, and a file that output_may_replace() protects. */
+ * another output, a file that output_may_replace() protects, and HTML under the ending of another
+ * format. */
 bool output_open(struct output *o, const char *path, enum output_kind kind,
                  struct failure *failure);
 /* Opens a file that replaces nothing: output_close() fails if the name exists by then. "-" is an

@@ -123,6 +123,10 @@ while rest:
     rest = rest[end + 4:]
 END
 
+# HTML does not go into a file whose name promises another format.
+for name in r.md r.PDF; do changes_nothing refuses 'use .html' report r.db -o $name; done
+for name in r.htm r.md.html report.v2; do ends_with 0 report r.db -o $name; done
+
 spares failing.yaml fuzz s.yaml -o failing.yaml
 
 # The shell makes the first file the output.
