@@ -3,6 +3,7 @@
 #include <sqlite3.h>
 #include <stddef.h>
 
+#include "analysis/store/query.h"
 #include "analysis/store/rows.h"
 
 /* *number becomes 0 if the query has no row. Users can write any number into a file. */
@@ -23,6 +24,13 @@ static bool read_number(sqlite3 *db, const char *sql, int64_t *number)
 bool numbering_read(struct sqlite3 *db, int64_t *offset)
 {
     return read_number(db, "SELECT run_offset FROM main." NUMBERING_TABLE, offset);
+}
+
+bool numbering_of(struct database *database, int64_t *offset, struct failure *failure)
+{
+    int version;
+    return numbering_read(database_connection(database, &version), offset)
+           || failure_set(failure, "cannot read the numbering of the runs");
 }
 
 bool numbering_write(struct sqlite3 *db, int64_t offset)

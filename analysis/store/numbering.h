@@ -13,6 +13,8 @@
 #define NUMBERING_TABLE "conclave_numbering"
 #define NUMBERING_OFFSET_MAX (INT64_MAX / 2) /* leaves room for every sweep */
 
+struct database;
+struct failure;
 struct sqlite3;
 
 /* These functions return false after an error that SQLite knows. */
@@ -22,5 +24,8 @@ bool numbering_write(struct sqlite3 *db, int64_t offset);
  * get the same answer. A number above NUMBERING_OFFSET_MAX can come out lower, but stays above it.
  */
 bool numbering_last(struct sqlite3 *db, int64_t *last);
+
+/* numbering_read() for a database that is open for reading. False with *failure. */
+bool numbering_of(struct database *database, int64_t *offset, struct failure *failure);
 
 #endif

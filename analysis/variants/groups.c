@@ -7,6 +7,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/memory.h"
 #include "analysis/store/identity.h"
+#include "analysis/store/numbering.h"
 #include "analysis/store/stored_wording.h"
 #include "analysis/store/sweep_plan.h"
 #include "scenarios/language/diagnostic.h"
@@ -326,15 +327,33 @@ static bool have_distinct_variants(const struct run_groups *g)
     return are_distinct;
 }
 
+/* After `--replace --variant`, the plan has only the new variants. The others were kept because
+ * they come from the same files. */
+static uint32_t count_kept(const struct run_groups *g, int64_t offset)
+{
+    bool *is_new = memory_array(g->count + 1, sizeof *is_new);
+    for (size_t i = 0; i < g->run_count; i++)
+        is_new[g->runs[i].group] |= g->runs[i].id > offset;
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < g->count; i++)
+        kept += !is_new[i];
+    free(is_new);
+    return kept;
+}
+
 bool groups_read(struct database *database, const char *const *wanted, struct run_groups *g,
                  struct failure *failure)
 {
     *g = (struct run_groups){0};
     struct sweep_plan plan;
-    if (!read_runs(database, g, failure) || !sweep_plan_of(database, &plan, failure))
+    int64_t offset;
+    if (!read_runs(database, g, failure) || !sweep_plan_of(database, &plan, failure)
+        || !numbering_of(database, &offset, failure))
         return false;
     remove_duplicates(g);
-    groups_name(g, plan.variant_count == g->count && have_distinct_variants(g));
+    const bool are_of_one_sweep
+        = plan.variant_count > 0 && plan.variant_count + count_kept(g, offset) == g->count;
+    groups_name(g, are_of_one_sweep && have_distinct_variants(g));
     const bool chooses = wanted != NULL && *wanted != NULL && g->count > 0;
     if (!chooses)
         remove_proofs(g);

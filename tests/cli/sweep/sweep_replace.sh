@@ -71,6 +71,21 @@ ends_with 0 merge copy.db x.db
 omits conclave_
 ids copy.db 'a|15|18 a, five|5|8 b|9|12'
 
+# The variants of several files keep their names, also after a second replacement.
+for name in raft bully lease; do echo "{duration: 1s, cluster: {nodes: 3}, algorithm: $name}" >$name.yaml; done
+files=(sweep raft.yaml bully.yaml lease.yaml --runs 2 --db files.db)
+names() { "$conclave" compare files.db --metric elections --json | grep -o '"variant": "[^"]*"' | sort -u; }
+ends_with 0 "${files[@]}"
+names >first-names
+for name in raft bully; do
+    ends_with 0 "${files[@]}" --replace --variant $name
+    names | cmp - first-names || fail "replacing $name renames the variants"
+done
+# A run of another scenario is no part of that sweep.
+ends_with 0 run s.yaml --variant b --db files.db
+ends_with 0,1 compare files.db --metric elections --json
+says '"ours, b"'
+
 # ---- A sweep that ends early deletes nothing, and others see the old runs meanwhile ----
 for signal in TERM KILL; do
     start
