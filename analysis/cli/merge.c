@@ -13,16 +13,17 @@ static enum exit_status run(struct cli *cli)
 {
     struct failure failure = {0};
     int64_t runs = 0;
+    bool is_observed = false;
     char *missing = NULL;
     if (!store_merge(cli->arguments[0], cli->arguments + 1, cli->argument_count - 1, &runs,
-                     &missing, &failure))
+                     &is_observed, &missing, &failure))
         return cli_fail_with(&failure);
     const bool is_quiet = cli_given(cli, &option_quiet);
     if (!is_quiet)
         text_printf("%s: %lld %s from %s\n", cli->arguments[0], (long long) runs,
                     plural((uint64_t) runs, "run", "runs"),
                     phrase_counted(cli->argument_count - 1, "database").text);
-    if (!is_quiet && missing == NULL) {
+    if (!is_quiet && missing == NULL && !is_observed) {
         fputs("Next: conclave compare", text_out());
         shell_put_path(text_out(), cli->arguments[0]);
         fputc('\n', text_out());

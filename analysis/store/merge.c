@@ -167,7 +167,9 @@ static bool open_inputs(struct merge *m, struct failure *failure)
     bool good = true;
     for (unsigned i = 0; good && i < m->count; i++) {
         int version;
-        m->databases[i] = database_open(m->inputs[i], failure);
+        /* A copy converts observed runs, too. */
+        m->databases[i] = is_copy(m) ? database_open_any(m->inputs[i], failure)
+                                     : database_open(m->inputs[i], failure);
         if (m->databases[i] == NULL)
             return false;
         identity_open(&m->readers[i], m->databases[i], failure);
@@ -482,7 +484,7 @@ static bool is_unfinished(const char *path)
 }
 
 bool store_merge(const char *output, const char *const *inputs, unsigned count, int64_t *runs,
-                 char **missing, struct failure *failure)
+                 bool *is_observed, char **missing, struct failure *failure)
 {
     if (output_exists(output))
         return failure_set_user(failure, "%s: exists already; give another name for the result",
@@ -494,6 +496,7 @@ bool store_merge(const char *output, const char *const *inputs, unsigned count, 
     allow_open_files();
     bool done = open_inputs(&m, failure) && open_output(&m, failure) && copy_runs(&m, runs, failure)
                 && name_additions(&m, failure);
+    *is_observed = done && database_is_observed(m.databases[0]);
     done = close_readers(&m) && done;
     done = done && (write_application_id(&m, STORE_APPLICATION_ID) || fail(&m, failure));
     *missing = NULL;

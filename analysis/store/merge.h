@@ -14,9 +14,11 @@
  * Tables, columns, views, indexes and triggers that the user added are not copied. A warning on
  * standard error names them.
  *
+ * Runs that were observed in logs can only be copied, from one database; that sets *is_observed.
+ *
  * *missing becomes a text that says which runs of the sweep are in no database. The caller frees
  * it. NULL: all runs are there, or the databases do not know what was planned. */
 bool store_merge(const char *output, const char *const *inputs, unsigned count, int64_t *runs,
-                 char **missing, struct failure *failure);
+                 bool *is_observed, char **missing, struct failure *failure);
 
 #endif

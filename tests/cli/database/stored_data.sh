@@ -117,6 +117,9 @@ for database in "$samples"/*/*.db; do
     tee old.db <"$database" >converted.db
     rows_in old.db old.db >before
     if [ "${database##*/}" = observed.db ]; then
+        ends_with 0 merge merged.db old.db
+        keeps_rows merged.db
+        refuses 'observed in logs' replay merged.db 1
         ends_with 0 logs night.log --system etcd --nodes 3 --db converted.db --quiet
         keeps_rows converted.db
         continue
