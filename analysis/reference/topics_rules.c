@@ -207,7 +207,7 @@ const struct topic rule_topics[] = {
      "separator in quotes. A list of pairs needs a heading such as `from,to,rtt_ms`, "
      "`client,server,rtt_ms` or `site_a,site_b,rtt_ms` if it has a title or other columns. Any "
      "other table with two columns of names is an error. All times of a pair, in both directions, "
-     "are its samples.\n\n"
+     "are its samples. A column `loss` gives the pair's lost round trips, as in `15%`.\n\n"
      "Under a heading such as `one_way_ms`, the times are not halved, and each direction keeps its "
      "own. A unit counts in the heading or behind a time. It is an error if only a title or a "
      "comment says \"one-way\", or names a unit other than `ms`.\n\n"

@@ -21,7 +21,7 @@ static bool make(struct cluster *c, const struct import_request *request,
     struct scenario_parts parts = {.machines = &machines};
     if (request->ping != NULL) {
         const struct import_file *file
-            = input_open(&c->input, request->ping, IMPORT_BYTES_MAX, BAD_BYTES_NONE);
+            = input_open(&c->input, request->ping, IMPORT_BYTES_MAX, BAD_BYTES_MARKED);
         if (file == NULL || !ping_read(c, file, &ping))
             return false;
         parts.ping = &ping;

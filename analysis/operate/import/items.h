@@ -144,8 +144,7 @@ struct text {
 /* Reads the files and folders, and gives each process the files that it names. */
 bool input_read(struct input *input, const char *const *paths, unsigned count);
 bool input_read_text(struct input *input, const char *text, size_t length);
-/* Only loads a file; "-" is standard input. NULL after a diagnostic. Allow no bad bytes in
- * measurements: there, a lost µ would turn microseconds into seconds. */
+/* Only loads a file; "-" is standard input. NULL after a diagnostic. */
 struct import_file *input_open(struct input *input, const char *path, size_t bytes_max,
                                enum bad_bytes allowed);
 /* Whether the container only changes one of the same name in another file. */

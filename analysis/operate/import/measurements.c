@@ -96,6 +96,8 @@ bool measurements_read(struct cluster *cluster, const struct import_file *file,
     *into = (struct measurements){.file = file};
     if (file->text[strspn(file->text, " \r\n")] == '{')
         return read_json(reader, into);
+    if (!check_no_gc_log((struct slice){file->text, file->length}, &error))
+        return report_error(reader, file, &error);
     if (site_table_read(cluster, into, &error))
         return error.what == NULL || report_error(reader, file, &error);
     const struct round_trips *trips = read_measured_trips(

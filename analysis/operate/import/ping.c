@@ -99,6 +99,13 @@ static struct ping_link *new_link(struct ping *p, const char *from, const char *
     return &p->links[p->link_count++];
 }
 
+/* A link without a loss of its own would get that of all links. */
+static void keep_lossless(const struct ping *p, struct ping_link *link)
+{
+    if (*link->values.loss == '\0' && *p->all.loss != '\0')
+        link->values.loss = "0%";
+}
+
 /* ---- From one machine ---------------------------------------------------------------------- */
 
 static void note_doubts(struct cluster *c, const struct item *place, const struct measured *one)
@@ -147,8 +154,7 @@ static void link_nodes(struct cluster *c, struct ping *p, uint32_t a, uint32_t b
         = new_link(p, arena_format(&c->arena, "n%u", a + 1), arena_format(&c->arena, "n%u", b + 1));
     describe(&c->arena, one->times, one->count, one->lost, &link->values);
     link->comment = comment;
-    if (*link->values.loss == '\0' && *p->all.loss != '\0')
-        link->values.loss = "0%";
+    keep_lossless(p, link);
 }
 
 static int64_t median_of(const struct measured *one)
@@ -358,7 +364,8 @@ static void link_pair(struct arena *arena, struct ping *p, const struct sites *s
     if (pair->back.count == 0)
         return;
     describe_all(arena, &pair->back, &back);
-    forth->is_directed = strcmp(forth->values.latency, back.latency) != 0;
+    forth->is_directed = strcmp(forth->values.latency, back.latency) != 0
+                         || strcmp(forth->values.loss, back.loss) != 0;
     if (forth->is_directed)
         p->links[p->link_count++] = (struct ping_link){to, from, back, .is_directed = true};
 }
@@ -393,6 +400,8 @@ static bool match_sites(struct cluster *c, const struct measurements *m, struct 
                                      : "inside a site, a guess";
     if (inside.count > 0)
         describe_all(&c->arena, &inside, &into->all);
+    for (uint32_t i = 0; i < into->link_count; i++)
+        keep_lossless(into, &into->links[i]);
     return true;
 }
 

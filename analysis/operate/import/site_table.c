@@ -8,6 +8,7 @@
 #include "analysis/base/distinct.h"
 #include "analysis/operate/import/sites.h"
 #include "scenarios/language/samples/heading.h"
+#include "scenarios/language/samples/outcome.h"
 #include "scenarios/language/samples/rows.h"
 
 #define PAIR_CELLS 3u
@@ -312,12 +313,16 @@ static bool read_name_of_times(struct site_table *s, struct slice name)
     return read_heading(&s->times, name) && check_titles(&s->times, &s->table, name);
 }
 
+/* `loss` is NAN if the table does not tell. */
 static bool add_round_trip(struct site_table *s, const char *from, const char *to,
-                           struct slice cell, uint32_t column)
+                           struct slice cell, uint32_t column, double loss)
 {
     struct arena *arena = &s->cluster->arena;
     if (is_empty(cell))
         return true;
+    if (!check_bytes(&s->times, cell) || !check_bytes(&s->times, (struct slice){from, strlen(from)})
+        || !check_bytes(&s->times, (struct slice){to, strlen(to)}))
+        return false;
     if (!is_time(cell))
         return refuse_line(&s->times, "write a time such as `80` or `80ms`, or `-`",
                            arena_format(arena, "has no round-trip time in column %u", column + 1));
@@ -326,8 +331,9 @@ static bool add_round_trip(struct site_table *s, const char *from, const char *t
         return false;
     int64_t *time = arena_take(arena, sizeof *time);
     *time = s->times.is_one_way ? s->times.table[0] : s->times.table[0] / 2;
+    const double lost = s->times.is_one_way ? loss_of_round_trips(loss) : loss;
     const struct measured one
-        = {from, to, "", time, .count = 1, .lost = NAN, .line = s->times.line};
+        = {from, to, "", time, .count = 1, .lost = lost, .line = s->times.line};
     ARRAY_APPEND(arena, s->into->list, s->into->count, one);
     return true;
 }
@@ -343,6 +349,7 @@ static bool read_pairs(struct site_table *s, struct pair_columns columns)
     const struct text_table *t = &s->table;
     if (!read_name_of_times(s, table_cell(t->heading.text, t->separator, columns.time)))
         return false;
+    const struct outcome_columns outcomes = outcome_columns_of(t, columns.time);
     for (struct table_line row = t->first_row; table_has_line(&row); table_advance(&row)) {
         const struct slice from = cell_at(t, row.text, columns.from),
                            to = cell_at(t, row.text, columns.to),
@@ -350,8 +357,19 @@ static bool read_pairs(struct site_table *s, struct pair_columns columns)
         if (!is_time(time) && is_caption(t, row.text)
             && (t->separator == ' ' || !table_row_fits(t, row.text)))
             continue;
+        struct outcome outcome;
         if (!check_row(&s->times, t, &row, from)
-            || !add_round_trip(s, site_of(s, from), site_of(s, to), time, columns.time))
+            || !read_outcome(&s->times, t, &outcomes, row.text, &outcome))
+            return false;
+        const bool has_time = outcome.is_answered && !is_empty(time);
+        if (!has_time && outcome.loss > 0 && !is_same(from, to))
+            return refuse_line(&s->times,
+                               "give each pair one row with its time and its loss; remove a pair "
+                               "that never answered",
+                               "has a loss, but no round-trip time");
+        if (has_time
+            && !add_round_trip(s, site_of(s, from), site_of(s, to), time, columns.time,
+                               outcome.loss))
             return false;
     }
     return true;
@@ -391,6 +409,9 @@ static bool read_matrix(struct site_table *s)
           || (corner.length > 0
               && table_cell_count(t->first_row.text, t->separator) == t->column_count + 1);
     t->column_count += lacks_corner;
+    s->times.line = t->heading.number;
+    if (!check_bytes(&s->times, names))
+        return false;
     if (!read_name_of_times(s, lacks_corner ? behind(corner, corner.length)
                                             : take_cell(&names, t->separator)))
         return false;
@@ -406,7 +427,8 @@ static bool read_matrix(struct site_table *s)
         if (!check_row(&s->times, t, &row, label))
             return false;
         for (uint32_t column = 1; column < t->column_count; column++)
-            if (!add_round_trip(s, from, sites[column], take_cell(&rest, t->separator), column))
+            if (!add_round_trip(s, from, sites[column], take_cell(&rest, t->separator), column,
+                                NAN))
                 return false;
     }
     return true;
@@ -464,6 +486,7 @@ bool site_table_read(struct cluster *cluster, struct measurements *into, struct 
     if (form == NO_TABLE)
         return false;
     into->table = true;
+    table_skip_headings(&s.table);
     if (read_form(&s, form))
         list_sites(&cluster->arena, into);
     into->is_one_way = s.times.is_one_way;

@@ -98,7 +98,7 @@ const struct file_graph *graph_read_file(struct reader *r, const struct yaml *at
                                          const char *function, graph_reader *read,
                                          uint32_t expected_count)
 {
-    struct table_reading how = {at,    path,       function,          expected_count,
+    struct table_reading how = {at,    path,       function,          .variety = expected_count,
                                 &read, read_table, read_list_excerpt, write_list_excerpt};
     if (read == graph_read_matrix) {
         how.read_excerpt = read_matrix_excerpt;

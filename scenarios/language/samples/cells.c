@@ -87,6 +87,8 @@ bool read_value(struct samples *s, struct slice cell)
         s->lost_count++;
         return true;
     }
+    if (!check_bytes(s, cell))
+        return false;
     if (has_clock_format(cell))
         return refuse_unknown(s, cell,
                               "save each time as a number; in pandas, use `.dt.total_seconds()`",

@@ -54,7 +54,7 @@ static const void *make_result(struct arena *arena, void *context)
         return NULL;
     if (has_excerpts(job->place))
         result->value = read_from_excerpts(&r, job, first_line);
-    else if (decode_input(&r, job->place, &text))
+    else if (decode_input(&r, job->place, how->bad_bytes, &text))
         result->value = how->read_table(&r, how, text);
     if (result->value == NULL)
         return NULL;

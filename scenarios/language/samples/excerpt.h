@@ -23,6 +23,7 @@ struct table_reading {
     const void *(*read_excerpt)(struct reader *r, const struct table_reading *how,
                                 struct slice text);
     const char *(*write_excerpt)(struct arena *arena, const void *value);
+    enum bad_bytes bad_bytes;
 };
 
 /* Returns the value, which lives at least as long as the reader's arena. NULL after a diagnostic,

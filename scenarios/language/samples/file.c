@@ -159,10 +159,11 @@ static const char *owner_of(struct reader *r, const struct yaml *at, const char 
                                                                                       : owner;
 }
 
-bool decode_input(struct reader *r, const struct input_place *place, struct slice *text)
+bool decode_input(struct reader *r, const struct input_place *place, enum bad_bytes allowed,
+                  struct slice *text)
 {
     struct source file = {place->path, place->text, place->length};
-    const bool good = encoding_read(r->arena, &file, BAD_BYTES_NONE, r->diagnostics);
+    const bool good = encoding_read(r->arena, &file, allowed, r->diagnostics);
     *text = (struct slice){file.text, file.length};
     return good;
 }
@@ -230,5 +231,5 @@ bool read_input_file(struct reader *r, const struct yaml *at, const char *path, 
     if (place == NULL)
         return false;
     share_input(r, place, "", NULL);
-    return decode_input(r, place, text);
+    return decode_input(r, place, BAD_BYTES_NONE, text);
 }

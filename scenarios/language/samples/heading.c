@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "scenarios/language/samples/table.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/units.h"
 
@@ -75,9 +76,9 @@ bool names_one_way(struct slice text)
            || has_two_words(text, "half", "rtt") || has(text, "RTT/2") || has(text, "rtt/2");
 }
 
-static bool names_half(struct slice text)
+bool names_half(struct slice text)
 {
-    static const char *const words[] = {"half", NULL};
+    static const char *const words[] = {"half", "halved", NULL};
     return has_any_word(text, words) || has(text, "/2") || has(text, "/ 2");
 }
 
@@ -176,11 +177,38 @@ const char *unit_in_name(struct slice name)
     return other_unit(name, NULL);
 }
 
+bool check_unit_bytes(struct samples *s, struct slice text)
+{
+    while (text.length > 0) {
+        const struct slice word = next_letters(&text);
+        if (slice_begins(word, BAD_BYTE_MARK) && unit_called(after(word, BAD_BYTE_MARK)) != NULL)
+            return check_bytes(s, word);
+    }
+    return true;
+}
+
+bool is_name_of_times(struct slice text)
+{
+    static const char *const parts[]
+        = {"in", "time", "times", "one", "way", "round", "trip", "response", NULL};
+    text = trimmed(text.text, text.length);
+    if (names_half(text))
+        return false;
+    if (table_cell_count(text, ' ') == 1 && !has(text, ",") && unit_in_name(text) != NULL)
+        return true;
+    if (!names_latency(text))
+        return false;
+    for (struct slice word = next_letters(&text); word.length > 0; word = next_letters(&text))
+        if (!names_latency(word) && unit_called(word) == NULL && !is_any_word(word, parts))
+            return false;
+    return true;
+}
+
 bool read_heading(struct samples *s, struct slice heading)
 {
     const char *unit = unit_in_name(heading), *stated = s->words.unit;
     const char *other = other_unit(heading, unit);
-    if (!read_round_trips(s, heading))
+    if (!check_bytes(s, heading) || !read_round_trips(s, heading))
         return false;
     s->is_one_way = names_one_way(heading) && !s->words.round_trips;
     const bool is_stated_other = other != NULL && stated != NULL && strcmp(other, stated) == 0;

@@ -40,16 +40,20 @@ static bool is_heading(struct slice line)
     return same;
 }
 
-/* A number of the table, with at most the digits that mtr prints; a negative number: not one. */
+/* A number of the table, with at most the digits that mtr prints; a negative number: not one. mtr
+ * cuts a number to the width of its column, which leaves `1204.` of a time above one second. */
 static double number_of(struct slice word)
 {
     struct decimal number;
     size_t at;
     const char *why;
     uint64_t thousandths;
-    if (!begins_with_digit(word) || !read_decimal(word.text, word.length, false, &number, &at, &why)
-        || (at < word.length && word.text[at] != '%')
-        || !scale_rounded(&number, 1000, INT64_MAX / 1000000, &thousandths, &why))
+    if (!begins_with_digit(word)
+        || !read_decimal(word.text, word.length, false, &number, &at, &why))
+        return -1;
+    const struct slice rest = behind(word, at);
+    const bool is_whole = rest.length == 0 || slice_begins(rest, "%") || is_word(rest, ".");
+    if (!is_whole || !scale_rounded(&number, 1000, INT64_MAX / 1000000, &thousandths, &why))
         return -1;
     return (double) thousandths / 1000;
 }

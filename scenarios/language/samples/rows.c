@@ -1,8 +1,10 @@
 #include "scenarios/language/samples/rows.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "scenarios/language/samples/heading.h"
+#include "scenarios/language/samples/outcome.h"
 #include "scenarios/language/text/decimal.h"
 #include "scenarios/language/text/units.h"
 
@@ -181,13 +183,39 @@ static bool begins_rows(const struct text_table *above, struct slice line)
 
 static const struct table_kind table_of_samples = {without_timestamp, begins_rows, true};
 
+/* Whether the heading of `under`, which is a comment, names the times of its first row. */
+static bool is_headed_by_comment(const struct text_table *under)
+{
+    const struct slice comment = under->heading.text, row = under->first_row.text;
+    if (names_column_of_times(under) && table_row_fits(under, row))
+        return true;
+    const bool tells_size = unit_in_name(comment) != NULL || names_round_trip(comment);
+    return is_one_value(row) && tells_size && is_name_of_times(comment)
+           && naming_of(comment) != NAMES_NO_TIMES;
+}
+
+/* Without their heading, rows like `web,20` look like titles. fping writes `web : …`. */
+static void find_rows_of_names(struct text_table *t)
+{
+    struct text_table whole = *t;
+    whole.first_row = t->first_line;
+    whole.title_count = 0;
+    whole = table_under_comment(&whole);
+    if (columns_from(&whole, NAMES_BOTH).times != NO_COLUMN && is_headed_by_comment(&whole)
+        && !has(whole.first_row.text, " : "))
+        *t = whole;
+}
+
 struct text_table sample_table_of(struct slice text)
 {
-    const struct text_table t = text_table_of(text, &table_of_samples);
+    struct text_table t = text_table_of(text, &table_of_samples);
     const struct text_table under = table_under_comment(&t);
-    const bool takes_comment = !table_has_line(&t.heading) && names_column_of_times(&under)
-                               && table_row_fits(&under, t.first_row.text);
-    return takes_comment ? under : t;
+    if (!table_has_line(&t.heading) && is_headed_by_comment(&under))
+        t = under;
+    if (!table_has_line(&t.first_row))
+        find_rows_of_names(&t);
+    table_skip_headings(&t);
+    return t;
 }
 
 bool is_table_of_times(struct slice text)
@@ -206,6 +234,8 @@ bool check_titles(struct samples *s, const struct text_table *t, struct slice na
         const struct slice title = next_line(&next, t->first_row.end);
         if (s->line == t->heading.number)
             continue;
+        if (!check_unit_bytes(s, title))
+            return false;
         const char *unit = unit_in_name(title);
         if (s->title_unit == NULL && unit != NULL && strcmp(unit, s->usual_unit) != 0)
             s->title_unit = unit;
@@ -218,9 +248,31 @@ bool check_titles(struct samples *s, const struct text_table *t, struct slice na
     return true;
 }
 
-static bool read_name(struct samples *s, const struct text_table *t, struct slice name)
+static bool names_ping(struct slice text)
 {
     static const char *const ping[] = {"ping", NULL};
+    return has_any_word(text, ping);
+}
+
+/* For times that count as one-way only because nothing says otherwise. A comment is free text, so
+ * it cannot halve them; but ignoring it could double the latency. */
+static bool check_comments(struct samples *s, const struct text_table *t)
+{
+    const char *next = t->start;
+    for (s->line = 1; s->line < t->first_row.number; s->line++) {
+        const struct slice line = next_line(&next, t->first_row.end);
+        const bool is_of_trips
+            = names_round_trip(line) || (names_ping(line) && !table_has_line(&t->heading));
+        if (s->line != t->heading.number && is_of_trips && !names_one_way(line)
+            && !names_half(line))
+            return refuse_line(s, "name the times `rtt_ms` or `one_way_ms` in a heading",
+                               "speaks of round trips, but no heading does");
+    }
+    return true;
+}
+
+static bool read_name(struct samples *s, const struct text_table *t, struct slice name)
+{
     s->line = t->heading.number;
     if (!read_heading(s, name) || (s->usual_unit != NULL && !check_titles(s, t, name)))
         return false;
@@ -232,8 +284,31 @@ static bool read_name(struct samples *s, const struct text_table *t, struct slic
         if (!read_round_trips(s, title.text))
             return false;
     }
-    s->words.round_trips |= has_any_word(name, ping);
-    return true;
+    s->words.round_trips |= names_ping(name);
+    return s->words.round_trips || s->usual_unit != NULL || check_comments(s, t);
+}
+
+static bool refuse_second_heading(struct samples *s)
+{
+    return refuse_line(s, "give all parts of the file the same heading, unit and columns",
+                       "is a second heading, which differs from the first one");
+}
+
+/* An appended file can bring its own heading behind `#`. */
+static bool check_comment_above(struct samples *s, const struct text_table *t,
+                                const struct table_line *row)
+{
+    const bool is_heading_comment = slices_equal(t->heading.text, t->first_row.comment);
+    if (row->comment.length == 0 || !is_heading_comment
+        || slices_equal(row->comment, t->heading.text))
+        return true;
+    struct text_table part = *t;
+    part.first_row = *row;
+    part = table_under_comment(&part);
+    if (!table_has_line(&t->heading) || !is_headed_by_comment(&part))
+        return true;
+    s->line = part.heading.number;
+    return refuse_second_heading(s);
 }
 
 /* ---- One value per line ---------------------------------------------------------------------- */
@@ -291,6 +366,9 @@ static bool read_only_column(struct samples *s, const struct text_table *t)
         }
         return true;
     }
+    s->line = t->heading.number;
+    if (!check_bytes(s, t->heading.text))
+        return false;
     s->line = row.number;
     if (!is_named && !check_one_cell(s, row.text))
         return false;
@@ -302,7 +380,11 @@ static bool read_only_column(struct samples *s, const struct text_table *t)
         return false;
     for (; table_has_line(&row); table_advance(&row)) {
         s->line = row.number;
-        if ((!is_named && !check_one_cell(s, row.text)) || !read_value(s, value_of(row.text)))
+        if (!check_comment_above(s, t, &row) || (!is_named && !check_one_cell(s, row.text)))
+            return false;
+        if (!begins_like_number(row.text) && is_name_of_times(value_of(row.text)))
+            return refuse_second_heading(s);
+        if (!read_value(s, value_of(row.text)))
             return false;
     }
     return true;
@@ -337,10 +419,10 @@ static bool names_statistic(struct slice label)
     return is_any_word(next_word(&label), statistics);
 }
 
-/* A caption can follow the last row. */
+/* A caption can follow the last row, and so can an appended table. */
 static bool is_last_row(const struct text_table *t, struct table_line row)
 {
-    for (table_advance(&row); table_has_line(&row); table_advance(&row))
+    for (table_advance(&row); table_has_line(&row) && !row.follows_heading; table_advance(&row))
         if (table_row_fits(t, row.text) && table_has_number(row.text, t->separator))
             return false;
     return true;
@@ -359,10 +441,34 @@ static bool refuse_total(struct samples *s)
                        "is a total or another summary, not a sample");
 }
 
+static bool is_heading(const struct text_table *t, struct table_line row)
+{
+    struct text_table own = *t;
+    if (has_digit(row.text))
+        return false;
+    table_set_heading(&own, row);
+    return own.column_count > 1 && columns_from(&own, NAMES_BOTH).times != NO_COLUMN;
+}
+
+/* As the last line above the rows, `-,ms,` has taken the place of the heading. */
+static bool is_row_of_units(const struct text_table *t)
+{
+    for (struct slice rest = t->heading.text; rest.text != NULL;) {
+        const struct slice cell = table_take_cell(&rest, t->separator);
+        if (cell.length > 0 && !is_word(cell, "-") && unit_called(cell) == NULL)
+            return false;
+    }
+    return t->title_count > 0;
+}
+
 bool check_row(struct samples *s, const struct text_table *t, const struct table_line *row,
                struct slice label)
 {
     s->line = row->number;
+    if (!check_comment_above(s, t, row))
+        return false;
+    if (is_heading(t, *row))
+        return refuse_second_heading(s);
     if (names_total(label))
         return refuse_total(s);
     if (names_statistic(label) && is_last_row(t, *row))
@@ -370,6 +476,11 @@ bool check_row(struct samples *s, const struct text_table *t, const struct table
                            "is a total or another summary, judging by its name and its place");
     if (table_row_fits(t, row->text))
         return true;
+    if (is_row_of_units(t)) {
+        s->line = t->heading.number;
+        return refuse_line(s, "remove it, and write the unit in the heading, as in `rtt_ms`",
+                           "is a row of units");
+    }
     s->refusal = table_misfit(t, row, s->reader->arena);
     return false;
 }
@@ -398,6 +509,8 @@ static bool check_columns(struct samples *s, const struct text_table *t, struct 
 {
     struct arena *arena = s->reader->arena;
     s->line = t->heading.number;
+    if (!check_unit_bytes(s, t->heading.text))
+        return false;
     if (c.distribution != NO_COLUMN)
         return refuse_line(
             s, "save one row for each sample; if the rows are samples, rename that column",
@@ -436,13 +549,23 @@ static bool read_named_column(struct samples *s, const struct text_table *t)
     const bool is_numbered = c.times > 0 && !is_key && names_index(first);
     if (!check_columns(s, t, c) || !read_name(s, t, name_of(t, c.times)))
         return false;
+    const struct outcome_columns outcomes = outcome_columns_of(t, c.times);
     for (struct table_line row = t->first_row; table_has_line(&row); table_advance(&row)) {
         if (!check_row(s, t, &row, label_of(t, c.times, row.text)))
             return false;
         if (is_numbered && !has_digit(table_cell(row.text, t->separator, 0)))
             return refuse_total(s);
         s->has_decimal_comma |= has(row.text, ",") && shows_decimal_comma(t, row.text);
-        if (!read_value(s, table_cell(row.text, t->separator, c.times)))
+        struct outcome outcome;
+        if (!read_outcome(s, t, &outcomes, row.text, &outcome))
+            return false;
+        if (!isnan(outcome.loss)) {
+            s->loss_sum += outcome.loss;
+            s->loss_count++;
+        }
+        if (!outcome.is_answered)
+            s->lost_count++;
+        else if (!read_value(s, table_cell(row.text, t->separator, c.times)))
             return false;
     }
     return true;

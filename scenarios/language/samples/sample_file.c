@@ -95,7 +95,7 @@ const struct measured_times *read_sample_file(struct reader *r, const struct yam
     const char *name
         = arena_format(r->arena, "samples%s%s%s", words->unit != NULL ? " " : "",
                        words->unit != NULL ? words->unit : "", words->round_trips ? " rtt" : "");
-    const struct table_reading how
-        = {at, path, name, .arguments = words, read_table, read_excerpt, write_excerpt};
+    const struct table_reading how = {at,         path,         name,          .arguments = words,
+                                      read_table, read_excerpt, write_excerpt, BAD_BYTES_MARKED};
     return name != NULL ? read_table_file(r, &how) : NULL;
 }

@@ -15,6 +15,7 @@
 
 #define QUOTE_MAX 60u
 #define SHORT_NUMBER_MAX 10u /* bytes */
+#define GC_LINES_MAX 100u    /* a GC log shows what it is within so many lines */
 
 /* ---- Words --------------------------------------------------------------------------------- */
 
@@ -142,6 +143,13 @@ bool refuse_unknown(struct samples *s, struct slice text, const char *hint, cons
     return refuse_sample(s, s->is_column || number ? text : (struct slice){NULL, 0}, hint, what);
 }
 
+bool check_bytes(struct samples *s, struct slice used)
+{
+    return !has(used, BAD_BYTE_MARK)
+           || refuse_line(s, "save the file as UTF-8",
+                          "has a byte that is not UTF-8 in a time, a unit or a name");
+}
+
 /* ---- Samples ------------------------------------------------------------------------------- */
 
 void *with_room(struct arena *arena, void *list, size_t size, uint32_t count, uint32_t *capacity)
@@ -255,9 +263,42 @@ static bool has_metric(struct slice text)
     return lines[1].length == 0 || is_metric_line(lines[1]) || has(lines[1], "@[");
 }
 
+/* Logs begin with a bracket, too, as in `[10.5s][info] …`. But their line continues behind it. */
 static bool is_json(struct slice text)
 {
-    return slice_begins(text, "{") || slice_begins(without_timestamp(text), "[");
+    if (!slice_begins(text, "["))
+        return slice_begins(text, "{");
+    const char *next = text.text;
+    const struct slice line = behind(next_line(&next, text.text + text.length), 1);
+    const size_t plain = strcspn(line.text, "[]{\"\r\n");
+    if (plain >= line.length || line.text[plain] != ']')
+        return true;
+    struct slice rest = behind(line, plain + 1);
+    const struct slice word = next_word(&rest);
+    return word.length == 0 || slice_begins(word, "#");
+}
+
+/* The forms of `-Xlog:gc`, and of `-XX:+PrintGC` up to Java 8. */
+static bool is_line_of_gc_log(struct slice line)
+{
+    const bool is_of_java_8 = has(line, "[GC ") || has(line, "[Full GC");
+    return is_of_java_8 || has(line, "][gc") || has(line, "] GC(") || slice_begins(line, "GC(");
+}
+
+bool check_no_gc_log(struct slice text, struct file_error *error)
+{
+    const char *next = text.text, *end = text.text + text.length;
+    for (unsigned number = 1; number <= GC_LINES_MAX && next < end; number++) {
+        if (!is_line_of_gc_log(next_sample_line(&next, end)) || is_table_of_times(text))
+            continue;
+        *error = (struct file_error){
+            .line = number,
+            .what = "belongs to a JVM's GC log, not to a list of times",
+            .hint = "for `hiccups`, list one pause per line; with `-Xlog:gc`, use "
+                    "`awk '/Pause.*[0-9]ms/ {print $NF}' gc.log >pauses.txt`"};
+        return false;
+    }
+    return true;
 }
 
 bool read_other_samples(struct samples *s, struct slice text)
@@ -271,7 +312,7 @@ bool read_other_samples(struct samples *s, struct slice text)
     for (const char *next = text.text; next < end;) {
         const struct slice line = next_sample_line(&next, end);
         s->line++;
-        if (line.length > 0 && !read_metric(s, line))
+        if (line.length > 0 && !(check_bytes(s, line) && read_metric(s, line)))
             return false;
     }
     return true;
@@ -310,6 +351,8 @@ static bool read_text(struct samples *s, struct slice text)
     /* A cell can have a text that ping or Prometheus could have written, such as `?wait=5s`. */
     if (!is_json(inner) && is_table_of_times(text))
         return read_rows(s, text);
+    if (!check_no_gc_log(text, &s->refusal))
+        return false;
     if (has_buckets(inner) && !read_histogram(s, inner))
         return false;
     if (s->count > 0)
@@ -333,6 +376,10 @@ bool read_samples(struct reader *r, const struct yaml *at, const char *path, str
     for (uint32_t i = 0; s.words.round_trips && i < s.count; i++)
         s.table[i] /= 2;
     times_sort(s.table, s.count);
+    if (s.loss_count > 0) {
+        const double lost = s.loss_sum / s.loss_count;
+        set_loss(&s, s.words.round_trips ? loss_each_way(lost) : lost);
+    }
     *into = (struct measured_times){s.table, s.count, s.has_loss, s.loss};
     if (s.lost_count > 0)
         note_about_file(r, at, path, "skipped %u of %u samples, which have no time", s.lost_count,

@@ -3,6 +3,7 @@
 #define CONCLAVE_LANGUAGE_SAMPLES_H
 
 #include "scenarios/language/read/reader.h"
+#include "scenarios/language/text/encoding.h"
 
 struct slice {
     const char *text;
@@ -21,7 +22,7 @@ struct sample_words {
 struct measured_times {
     const int64_t *table; /* one-way, sorted */
     uint32_t count;
-    bool has_loss; /* ping, fping or mtr has counted its probes */
+    bool has_loss; /* ping, fping or mtr has counted its probes, or a column has the loss */
     uint64_t loss; /* the rate in each direction, as in struct link_conditions */
 };
 
@@ -65,8 +66,13 @@ struct round_trips {
 struct round_trips *read_measured_trips(struct arena *arena, struct slice text, uint32_t *count,
                                         struct file_error *error);
 
+/* False if the text is a JVM's GC log, whose times can look like those of ping. Then *error says
+ * so. */
+bool check_no_gc_log(struct slice text, struct file_error *error);
+
 /* A round trip succeeds only if both of its packets arrive. Both shares are from 0 to 1. */
 double loss_each_way(double lost_round_trips);
+double loss_of_round_trips(double lost_each_way);
 
 /* metrics.c: whether the text can have a histogram of Prometheus. */
 bool has_buckets(struct slice text);
@@ -81,7 +87,8 @@ bool read_listed_samples(struct reader *r, const struct yaml *at, struct slice t
  * folder. Returns NULL after a diagnostic, or if there is no memory. */
 const struct input_place *find_input(struct reader *r, const struct yaml *at, const char *path);
 /* *text is a result of encoding_read(). False after a diagnostic, or if there is no memory. */
-bool decode_input(struct reader *r, const struct input_place *place, struct slice *text);
+bool decode_input(struct reader *r, const struct input_place *place, enum bad_bytes allowed,
+                  struct slice *text);
 /* Both, for a file that databases and pages keep whole. For a table, see excerpt.h. */
 bool read_input_file(struct reader *r, const struct yaml *at, const char *path, struct slice *text);
 

@@ -24,10 +24,21 @@ static bool consists_of(struct slice text, const char *characters)
     return true;
 }
 
+/* The last line of psql. */
+static bool is_row_count(struct slice line)
+{
+    if (!slice_begins(line, "("))
+        return false;
+    const struct slice count = next_word(&line), word = next_word(&line);
+    return consists_of(count, "(0123456789") && line.length == 0
+           && (is_word(word, "rows)") || is_word(word, "row)"));
+}
+
 static bool is_decoration(struct slice line)
 {
     const bool is_rule = consists_of(line, "-=:|+ \t") && (has(line, "--") || has(line, "=="));
-    return is_rule || slice_begins(line, "```") || consists_of(line, ";\t|, \"");
+    return is_rule || slice_begins(line, "```") || consists_of(line, ";\t|, \"")
+           || is_row_count(line);
 }
 
 /* A tab at either end of a line separates an empty cell, whereas a bar at its start does not. */
@@ -47,10 +58,12 @@ void table_advance(struct table_line *line)
     const struct table_kind *kind = line->kind;
     line->text.length = 0;
     line->comment = line->text;
+    line->follows_heading = false;
     while (!table_has_line(line) && line->next < line->end) {
         line->start = line->next;
         line->number++;
-        const struct slice text = next_line(&line->next, line->end);
+        struct slice text = next_line(&line->next, line->end);
+        text = behind(text, encoding_mark_length(text.text, text.length)); /* of an appended file */
         const size_t mark_length = kind->has_comments ? comment_mark_length(text) : 0;
         if (mark_length > 0)
             line->comment = behind(text, mark_length);
@@ -58,6 +71,10 @@ void table_advance(struct table_line *line)
             line->text = cells_of(line, text);
         if (kind->content != NULL)
             line->text = kind->content(line->text);
+        if (table_has_line(line) && slices_equal(line->text, line->heading)) {
+            line->follows_heading = true;
+            line->text.length = 0;
+        }
     }
 }
 
@@ -216,6 +233,11 @@ struct text_table table_under_comment(const struct text_table *t)
     comment.number--;
     table_set_heading(&under, comment);
     return under;
+}
+
+void table_skip_headings(struct text_table *t)
+{
+    t->first_row.heading = t->heading.text;
 }
 
 struct text_table text_table_of(struct slice text, const struct table_kind *kind)

@@ -30,6 +30,8 @@ struct table_line {
     const char *start, *next, *end;
     /* The last one between the previous line and this one, without its mark. */
     struct slice comment;
+    struct slice heading; /* lines with this text are skipped; see table_skip_headings() */
+    bool follows_heading; /* such a line lies between the previous line and this one */
 };
 
 struct text_table {
@@ -48,12 +50,15 @@ char table_separator(struct slice heading);
 void table_set_heading(struct text_table *t, struct table_line heading);
 /* The table with the comment above its first row as its heading, as numpy and SNAP write it. */
 struct text_table table_under_comment(const struct text_table *t);
+/* Lets the rows skip each repetition of the heading, as `cat a.csv b.csv` leaves it. */
+void table_skip_headings(struct text_table *t);
 
 static inline bool table_has_line(const struct table_line *line)
 {
     return line->text.length > 0;
 }
-/* Goes to the next line that is no comment, empty row, code fence or rule like `|---|`. */
+/* Goes to the next line that is no comment, empty row, code fence, rule like `|---|`, or count
+ * like `(4 rows)`. */
 void table_advance(struct table_line *line);
 /* The number of such lines from this one on. */
 uint32_t table_lines_left(struct table_line line);

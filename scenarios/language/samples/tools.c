@@ -162,8 +162,8 @@ bool read_ping(struct tool_block *b, struct samples *s, struct slice line)
         count_total(b, s->line, line, sent, answers);
     else if (time.text != NULL ? !is_summary(line) : reports_no_answer(line))
         count_line_of_ping(&b->call, line, time.text != NULL);
-    if (time.text == NULL)
-        return false;
+    if (time.text == NULL) /* a bad byte can hide the time of an answer */
+        return (has(line, "ttl=") || has(line, "TTL=")) && !check_bytes(s, line);
     if (time.text[0] == '<' && b->coarse.what == NULL)
         b->coarse = (struct file_error){
             s->line, has(line, "TTL=") ? line : (struct slice){NULL, 0}, "has no exact time",

@@ -166,6 +166,17 @@ double loss_each_way(double lost_round_trips)
     return 1 - sqrt(1 - lost_round_trips);
 }
 
+double loss_of_round_trips(double lost_each_way)
+{
+    return 1 - (1 - lost_each_way) * (1 - lost_each_way);
+}
+
+void set_loss(struct samples *s, double each_way)
+{
+    s->has_loss = each_way < 1;
+    s->loss = s->has_loss ? (uint64_t) (each_way * (double) RATE_ONE) : 0;
+}
+
 static bool has_answered(const struct pass *p, const char *host)
 {
     for (uint32_t i = 0; i < p->count; i++) {
@@ -214,9 +225,8 @@ bool read_tool_samples(struct samples *s, struct slice text)
     if (trips->lost > 0 && !has_one_host && s->refusal.what == NULL
         && !count_without_silent_hosts(s, text, trips))
         return false;
-    s->has_loss = trips->lost < trips->sent;
-    if (s->has_loss)
-        s->loss = (uint64_t) (loss_each_way(trips->lost / trips->sent) * (double) RATE_ONE);
+    if (trips->lost < trips->sent)
+        set_loss(s, loss_each_way(trips->lost / trips->sent));
     if (form == FORM_PING && p.blocks[0]->coarse.what != NULL)
         s->refusal = p.blocks[0]->coarse;
     return s->refusal.what == NULL;
@@ -236,8 +246,10 @@ static bool take_halves(struct round_trips *into, const struct samples *s, struc
 static bool finish_block(struct tool_block *b, struct file_error *error)
 {
     const enum tool_form form = form_of(b);
+    struct samples host = {.line = b->trips.line};
     end_block(b);
-    *error = b->miscount;
+    const bool is_named = check_bytes(&host, (struct slice){b->trips.host, strlen(b->trips.host)});
+    *error = is_named ? b->miscount : host.refusal;
     if (error->what != NULL || form == TOOL_FORM_COUNT)
         return error->what == NULL;
     struct samples *s = &b->forms[form];
@@ -259,6 +271,11 @@ static bool read_column(struct reader *r, struct slice text, struct round_trips 
 {
     struct samples s = {.reader = r, .usual_unit = "ms"};
     (void) read_other_samples(&s, text);
+    if (s.loss_count > 0) {
+        const double lost = s.loss_sum / s.loss_count;
+        into->sent = s.loss_count;
+        into->lost = into->sent * (s.is_one_way ? loss_of_round_trips(lost) : lost);
+    }
     return take_halves(into, &s, error);
 }
 

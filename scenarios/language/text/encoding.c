@@ -93,6 +93,24 @@ static void end_lines_with_line_feeds(char *text, size_t length)
     }
 }
 
+/* Without NULs, each byte of the repaired text is still in its original place. */
+static bool mark_bad_bytes(struct arena *arena, struct source *file, const char *original,
+                           const char *repaired, size_t length)
+{
+    char *marked = arena_array(arena, length + 1, strlen(BAD_BYTE_MARK));
+    if (marked == NULL)
+        return false;
+    size_t size = 0;
+    for (size_t i = 0; i < length; i++) {
+        const bool is_bad = repaired[i] == '?' && original[i] != '?';
+        const size_t bytes = is_bad ? strlen(BAD_BYTE_MARK) : 1;
+        memcpy(marked + size, is_bad ? BAD_BYTE_MARK : repaired + i, bytes);
+        size += bytes;
+    }
+    *file = (struct source){file->name, marked, size};
+    return true;
+}
+
 bool encoding_read(struct arena *arena, struct source *file, enum bad_bytes allowed,
                    struct diagnostics *wrong)
 {
@@ -111,6 +129,8 @@ bool encoding_read(struct arena *arena, struct source *file, enum bad_bytes allo
         *file = (struct source){file->name, text, length};
         return true;
     }
+    if (allowed == BAD_BYTES_MARKED && memchr(file->text, '\0', file->length) == NULL)
+        return mark_bad_bytes(arena, file, file->text + mark, text, length);
     /* The line is not shown, because a file of unknown kind can hold secrets. */
     if (wrong != NULL)
         diagnostics_add(wrong, file->name, (unsigned) d.line + 1, (unsigned) d.column + 1, NULL, 0,

@@ -9,14 +9,21 @@
 
 #define ENCODING_ERROR "this is not UTF-8 text; save the file as UTF-8"
 
+#define BAD_BYTE_MARK "\uFFFD"
+
 /* A bad byte is a NUL, or no part of a UTF-8 character. */
-enum bad_bytes { BAD_BYTES_NONE, BAD_BYTES_FEW };
+enum bad_bytes {
+    BAD_BYTES_NONE,
+    BAD_BYTES_FEW, /* they become what encoding_repair() makes of them */
+    /* Any number, but no NUL. Each becomes BAD_BYTE_MARK, which the caller must refuse in the
+     * values and names that it uses: a lost µ would turn microseconds into seconds. */
+    BAD_BYTES_MARKED,
+};
 
 /* Replaces file->text by a copy in the arena, with a NUL after it. The copy has no byte-order mark,
  * and LF for each CR that ends a line alone. Nothing else changes, not even CR LF, because stored
- * runs are compared by this text. Bad bytes that are allowed become what encoding_repair() makes
- * of them. Returns false after a diagnostic, or if there is no memory; *file then stays as it is.
- * `wrong` can be NULL. */
+ * runs are compared by this text. Returns false after a diagnostic, or if there is no memory; *file
+ * then stays as it is. `wrong` can be NULL. */
 bool encoding_read(struct arena *arena, struct source *file, enum bad_bytes allowed,
                    struct diagnostics *wrong);
 

@@ -2,7 +2,7 @@
 # examples.sh CONCLAVE [--write] [PAGE…]: runs the examples of the project's pages, and compares what they print.
 #
 # A page is a README.md, CONTRIBUTING.md, or in analysis/manual. Its blocks
-#     ```yaml NAME      are written to the file NAME, so that later commands of the page can use the file
+#     ```yaml NAME      are written to the file NAME, so that later commands of the page can use the file; so are ```log NAME
 #     ```python NAME    are appended to the file NAME, and so are ```sql NAME
 #     ```console        hold lines `$ COMMAND`, each followed by what the command prints
 # In the printed text, a line `…` stands for any number of lines. With --write, the printed text is replaced by today's,
@@ -93,7 +93,7 @@ run_page() {
     while IFS= read -r line; do
         number=$((number + 1))
         case $inside:$line in
-            :'```yaml '*) inside=${line#'```yaml '} && mkdir -p "$(dirname "$folder/$inside")" && : >"$folder/$inside" ;;
+            :'```yaml '* | :'```log '*) inside=${line#* } && mkdir -p "$(dirname "$folder/$inside")" && : >"$folder/$inside" ;;
             :'```python '* | :'```sql '*) inside=${line#* } ;;
             :'```console') inside=console ;;
             :*) ;;

@@ -47,7 +47,7 @@ while read -ra words; do
         refuses "saved.yaml:1:${encoding#*:}: $advice" "${command[@]}"
     done
 
-    # ---- Only logs and configurations may have a few bad bytes ----
+    # ---- Only logs and configurations may have NULs ----
     { cat "clean.$kind" && printf '# é Z\xfcrich\n' && head -c 5000 /dev/zero; } >saved.yaml
     if [[ $kind == log || $kind == configuration ]]; then
         ends_with 0 "${command[@]}" && { result | diff wanted - || fail "bad bytes change the $kind"; }
@@ -59,9 +59,24 @@ done <<<"$readers"
 iconv -f UTF-8 -t UTF-16 "$root/analysis/program/servers/bully.yaml" >server.yaml
 refuses "server.yaml:1:1: $advice" run plain.yaml --program server.yaml
 
+# ---- Measured times may have bad bytes, but not in a time or a name that counts -------------------------
+measured=(check plain.yaml --set 'network.latency=empirical(ping.txt)')
+imported=(import --system etcd --nodes 3 --ping ping.txt)
+for text in "Ort;RTT (ms)\n$(printf 'K\\xf6ln;40\\n%.0s' {1..9})" \
+    'Ping wird ausgef\x81hrt f\x81r 10.0.0.1 mit 32 Bytes Daten:\nAntwort von 10.0.0.1: Bytes=32 Zeit=40ms TTL=64\n'; do
+    printf '%b' "$text" >ping.txt
+    ends_with 0 "${measured[@]}" && says '40 ms'
+    ends_with 0 "${imported[@]}" && says 'latency: 20ms'
+done
 # A lost µ must not turn microseconds into seconds.
 printf 'RTT [\xb5s]\n200\n300\n' >ping.txt
-refuses "ping.txt:1:6: $advice" import clean.configuration --ping ping.txt
+refuses 'line 1: this line has a byte that is not UTF-8' "${measured[@]}"
+for text in 'RTT [\xb5s]\n200\n' 'Times in \xb5s\nrtt\n200\n' 'n1,K\xf6ln,20\nn1,n2,20\n' 'PING k\xf6ln\nseq=1 time=2 ms\n'; do
+    printf '%b' "$text" >ping.txt
+    refuses 'ping.txt:1: this line has a byte that is not UTF-8' "${imported[@]}"
+done
+iconv -f UTF-8 -t UTF-16 clean.samples >ping.txt
+refuses "ping.txt:1:1: $advice" "${imported[@]}"
 
 # ---- A log is read after a rotation by truncation, and with binary data in it ---------------------------
 ends_with 0 logs clean.log --json

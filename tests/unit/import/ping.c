@@ -156,6 +156,25 @@ Test(ping, the_heading_of_pairs_can_have_other_columns)
     expect_refused(&i, "rtt.txt:1: ", "several columns");
 }
 
+Test(ping, the_other_cells_of_a_row_give_its_loss_or_its_timeout)
+{
+    static const char *const read[][2] = {
+        {"site_a,site_b,rtt_ms,loss\na,b,20,25%\n", "[n1, n2], latency: 10ms, loss: 13.4%}"},
+        {"from,to,rtt_ms,loss_pct\na,a,1,25\na,b,20,0\n", "[n1, n2], latency: 10ms, loss: 0%}"},
+        {"from,to,one_way_ms,loss\na,b,9,5%\nb,a,9,0\n", "to: n2, latency: 9ms, loss: 5%}"},
+        {"seq,rtt_ms,loss\n1,2,25%\n", "loss: 13.4%"},
+        {"from,to,rtt_ms,status\na,b,20,ok\na,b,0,timeout\n", "[n1, n2], latency: 10ms}"},
+        {"from,to,rtt_ms\na,b,20\nfrom,to,rtt_ms\nb,c,8\n", "[n2, n3], latency: 4ms}"},
+    };
+    for (size_t k = 0; k < sizeof read / sizeof *read; k++) {
+        struct imported i = import_measured(read[k][0]);
+        expect_lines(&i, read[k][1]);
+        imported_free(&i);
+    }
+    struct imported i = import_measured("from,to,rtt_ms,loss\na,b,20,0\na,b,0,100%\n");
+    expect_refused(&i, "rtt.txt:3: ", "has a loss, but no round-trip time");
+}
+
 Test(ping, all_rows_of_a_pair_count)
 {
     struct imported i = import_measured("seq,from,to,rtt_ms\n1,a,b,90\n1,b,c,120\n2,a,b,80\n");

@@ -7,46 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "tests/unit/language/reading.h"
-
-/* Writes the sorted samples in microseconds, or the first diagnostic, into `said`. */
-static void read_text(const char *text, const struct sample_words *words, char said[REPORT_MAX])
-{
-    static const struct source source = {"test.yaml", "latency", 7};
-    const struct yaml at = {.kind = YAML_SCALAR, .source = &source, .text = "latency", .length = 7};
-    struct arena arena = {0};
-    struct diagnostics diagnostics = {0};
-    struct reader r = {.arena = &arena, .diagnostics = &diagnostics};
-    struct measured_times d = {0};
-    bool good = read_samples(&r, &at, "f", (struct slice){text, strlen(text)}, words, &d);
-    cr_assert_eq(good, diagnostics.count == 0);
-    said[0] = '\0';
-    for (uint32_t i = 0; good && i < d.count; i++)
-        (void) sprintf(said + strlen(said), "%s%g", i > 0 ? " " : "", (double) d.table[i] / 1000);
-    if (!good)
-        (void) snprintf(said, REPORT_MAX, "%s%s%s%s", diagnostics.items[0].message,
-                        diagnostics.items[0].suggestion != NULL ? " (" : "",
-                        diagnostics.items[0].suggestion != NULL ? diagnostics.items[0].suggestion
-                                                                : "",
-                        diagnostics.items[0].suggestion != NULL ? ")" : "");
-    diagnostics_clear(&diagnostics);
-    arena_free(&arena);
-}
-
-struct saved {
-    const char *text, *samples;
-};
-
-static void expect_samples(const struct saved *saved, size_t count, struct sample_words words)
-{
-    char said[REPORT_MAX];
-    for (size_t i = 0; i < count; i++) {
-        read_text(saved[i].text, &words, said);
-        cr_expect_str_eq(said, saved[i].samples, "%s\n--- said: %s", saved[i].text, said);
-    }
-}
-#define EXPECT_SAMPLES(saved, ...)                                                                 \
-    expect_samples(saved, sizeof(saved) / sizeof *(saved), (struct sample_words){__VA_ARGS__})
+#include "tests/unit/language/saved.h"
 
 Test(samples, half_of_a_round_trip_of_ping_is_a_latency)
 {
@@ -406,6 +367,10 @@ Test(samples, the_loss_of_round_trips_is_shared_by_both_directions)
         {ANSWER_TO(1) ANSWER_TO(2), 0},
         {"b : 12 - - -\n", 0.5},
         {"ms\n12\ntimeout\n", -1},
+        {"rtt_ms,loss\n12,70%\n12,80%\n", 0.5},
+        {"rtt_ms,lost,Loss %\n12,3,75\n", 0.5},
+        {"latency_ms,loss\n12,10%\n", 0.1},
+        {"rtt_ms,jitter\n12,3\n", -1},
     };
     struct arena arena = {0};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
