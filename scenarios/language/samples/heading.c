@@ -187,6 +187,15 @@ bool check_unit_bytes(struct samples *s, struct slice text)
     return true;
 }
 
+/* As `fsync_ms`. A host such as `prod-us` or `kube_ns` only seems to have a unit. */
+static bool is_word_with_unit(struct slice text)
+{
+    const char *unit = unit_in_name(text);
+    const bool is_one_word
+        = table_cell_count(text, ' ') == 1 && !has(text, ",") && !has(text, "-") && !has(text, ".");
+    return is_one_word && unit != NULL && !can_be_place((struct slice){unit, strlen(unit)});
+}
+
 bool is_name_of_times(struct slice text)
 {
     static const char *const parts[]
@@ -194,7 +203,7 @@ bool is_name_of_times(struct slice text)
     text = trimmed(text.text, text.length);
     if (names_half(text))
         return false;
-    if (table_cell_count(text, ' ') == 1 && !has(text, ",") && unit_in_name(text) != NULL)
+    if (is_word_with_unit(text))
         return true;
     if (!names_latency(text))
         return false;

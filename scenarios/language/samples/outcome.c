@@ -28,9 +28,16 @@ static unsigned rank_as_loss(struct slice name)
     return names_percent(name) ? 3 : 1 + is_share;
 }
 
+static bool names_timeouts(struct slice name)
+{
+    static const char *const words[] = {"timeout", "timed", "timedout", NULL};
+    return has_any_word(name, words) && unit_in_name(name) == NULL;
+}
+
 struct outcome_columns outcome_columns_of(const struct text_table *t, uint32_t times)
 {
-    static const char *const statuses[] = {"status", "result", "outcome", "state", "error", NULL};
+    static const char *const statuses[]
+        = {"status", "result", "outcome", "state", "error", "note", NULL};
     struct outcome_columns c = {times, .loss = t->column_count};
     struct slice rest = t->heading.text;
     for (uint32_t column = 0, best = 0; column < t->column_count && rest.text != NULL; column++) {
@@ -39,6 +46,8 @@ struct outcome_columns outcome_columns_of(const struct text_table *t, uint32_t t
             continue;
         if (column < STATUS_COLUMNS_MAX && has_any_word(name, statuses))
             c.statuses |= UINT64_C(1) << column;
+        if (column < STATUS_COLUMNS_MAX && names_timeouts(name))
+            c.timeouts |= UINT64_C(1) << column;
         if (rank_as_loss(name) > best) {
             best = rank_as_loss(name);
             c.loss = column;
@@ -54,7 +63,7 @@ static bool says_no_answer(struct slice cell)
 {
     static const char *const words[]
         = {"timeout", "timed", "timedout", "etimedout", "lost", "unreachable", NULL};
-    static const char *const phrases[] = {"no reply", "no answer", "no response", NULL};
+    static const char *const phrases[] = {"no reply", "no answer", "no response", "time out", NULL};
     return has_any_word(cell, words) || is_any_word(cell, phrases);
 }
 
@@ -87,10 +96,14 @@ static bool is_answered(const struct text_table *t, const struct outcome_columns
                         struct slice row, bool lacks_time)
 {
     struct slice names = t->heading.text;
-    for (uint32_t column = 0; row.text != NULL && (lacks_time || c->statuses != 0); column++) {
+    static const char *const yes[] = {"true", "t", "yes", NULL}; /* 1 can be the timeout itself */
+    const bool can_tell = lacks_time || (c->statuses | c->timeouts) != 0;
+    for (uint32_t column = 0; row.text != NULL && can_tell; column++) {
         const struct slice cell = table_take_cell(&row, t->separator);
-        const bool is_status = column < STATUS_COLUMNS_MAX && (c->statuses >> column & 1) != 0;
-        if (is_status && says_no_answer(cell))
+        const uint64_t bit = column < STATUS_COLUMNS_MAX ? UINT64_C(1) << column : 0;
+        if ((c->statuses & bit) != 0 && says_no_answer(cell))
+            return false;
+        if ((c->timeouts & bit) != 0 && is_any_word(cell, yes))
             return false;
         if (lacks_time && says_failure(table_take_cell(&names, t->separator), cell)
             && column != c->times)
@@ -114,6 +127,8 @@ static bool read_share(struct samples *s, struct slice cell, bool is_percent, bo
         *share = 1;
         return true;
     }
+    if (cell.length == 0 && !lacks_time) /* spreadsheets leave a zero blank */
+        *share = 0;
     if (cell.length == 0 || is_lost(cell))
         return true;
     const bool is_number = read_scaled(number, MILLION / 100, MILLION, &millionths);

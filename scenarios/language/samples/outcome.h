@@ -10,6 +10,7 @@ struct outcome_columns {
     uint32_t loss;     /* the number of columns if there is none */
     bool is_percent;   /* the name of that column says so */
     uint64_t statuses; /* a bit for each column with a name like `status` */
+    uint64_t timeouts; /* the same for `timed_out` */
 };
 
 struct outcome {

@@ -163,6 +163,7 @@ Test(ping, the_other_cells_of_a_row_give_its_loss_or_its_timeout)
         {"from,to,rtt_ms,loss_pct\na,a,1,25\na,b,20,0\n", "[n1, n2], latency: 10ms, loss: 0%}"},
         {"from,to,one_way_ms,loss\na,b,9,5%\nb,a,9,0\n", "to: n2, latency: 9ms, loss: 5%}"},
         {"seq,rtt_ms,loss\n1,2,25%\n", "loss: 13.4%"},
+        {"seq,rtt_ms,loss\n1,2,50%\n2,2,\n", "loss: 13.4%"},
         {"from,to,rtt_ms,status\na,b,20,ok\na,b,0,timeout\n", "[n1, n2], latency: 10ms}"},
         {"from,to,rtt_ms\na,b,20\nfrom,to,rtt_ms\nb,c,8\n", "[n2, n3], latency: 4ms}"},
     };

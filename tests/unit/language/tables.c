@@ -12,6 +12,7 @@ Test(tables, a_heading_can_stand_behind_a_hash)
         {"% Round-trip time in ms\n20\n", "10000"},
         {"# fsync_ms\n20\n# fsync_ms\n40\n", "20000 40000"},
         {"# host,rtt_ms\nweb,20\n", "10000"},
+        {"# prod-us\n20ms\n", "20000"},
         {"# measured on Monday\n20ms\n", "20000"},
         {"# probes every 100 us\n20ms\n", "20000"},
         {"# one-way latency, half of the RTT\n20ms\n", "20000"},
@@ -21,6 +22,8 @@ Test(tables, a_heading_can_stand_behind_a_hash)
     EXPECT_SAMPLES(saved, NULL, false);
     static const struct saved stated[] = {{"# RTT from Berlin to Paris\n20\n", "10000"}};
     EXPECT_SAMPLES(stated, "ms", true);
+    static const struct saved hosts[] = {{"# prod-us\n20\n", "20000"}, {"# db_ns\n20\n", "20000"}};
+    EXPECT_SAMPLES(hosts, "ms", false);
 }
 
 Test(tables, a_probe_without_an_answer_is_no_sample)
@@ -33,6 +36,9 @@ Test(tables, a_probe_without_an_answer_is_no_sample)
         {"seq,latency_ms,timed_out\n1,20,0\n2,0,1\n", "20000"},
         {"seq,latency_ms,lost\n1,20,0\n2,0,1\n3,,1\n", "20000"},
         {"seq,latency_ms,status\n1,20,ok\n2,0,no reply\n", "20000"},
+        {"seq,latency_ms,timed_out\n1,20,False\n2,1000,True\n", "20000"},
+        {"seq,latency_ms,note\n1,20,\n2,1000,timeout\n3,1000,Time out\n", "20000"},
+        {"seq,latency_ms,timeout\n1,20,1\n", "20000"},
         {"trigger,duration_ms\ntimeout,20\n", "20000"},
         {"seq,latency_ms,status\n1,0,ok\n2,20,error\n", "0 20000"},
         {"seq,latency_ms,error,timeout_ms\n1,0,none,1\n", "0"},
