@@ -176,6 +176,7 @@ void playground_tell(const struct playground *p, FILE *out)
         json_unsigned(&j, "members", s->nodes);
         json_unsigned(&j, "spares", s->spares);
         json_bool(&j, "guarded", s->workload.guard != GUARD_NONE);
+        json_bool(&j, "can_transfer", (s->algorithm->obeys & OBEYS_TRANSFER) != 0);
         json_bool(&j, "has_terms", own_words_have_terms(s));
         tell_overlaps(&p->record.result, &j);
         tell_variants(p->document, &j);

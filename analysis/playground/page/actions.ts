@@ -48,7 +48,7 @@ export function serverActions(scene: Scene, node: number, time: number): Action[
     { words: "Isolate it", about: "All messages from and to this server are lost.", lasts: true, entries: () => [`isolate: ${name}`] },
     { words: "Stall its disk", about: "The disk finishes no write.", lasts: true, entries: () => [`disk_stall: ${name}`] },
   ];
-  if (isMember)
+  if (isMember && scene.told.can_transfer)
     actions.push(
       leads
         ? { words: "Make it hand over", about: `An operator asks the ${leader} to hand over its leadership.`, entries: () => ["transfer: follower"] }

@@ -9,6 +9,7 @@ export interface PageData {
   changes: [string, string][]; // those of --set
   files: [string, string][]; // path and text of the scenario's samples
   twin: string; // the lines KEY=VALUE of the counterfactual run, as for `why --twin`; links have this name
+  from?: number; // the time at which the player begins, in nanoseconds
 }
 
 export function askOf({ name, text, variant, changes, seed, files }: PageData): Ask {

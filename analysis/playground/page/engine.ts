@@ -62,6 +62,7 @@ export interface Told {
   members: number; // with the spares
   spares: number;
   guarded: boolean; // something refuses the stale writes
+  can_transfer: boolean; // the algorithm obeys the fault `transfer`
   has_terms: boolean; // false: the real protocol has none, and the model's terms only number the leaders
   overlaps: Span[]; // the times in which two leaders can write
   variants: string[];
@@ -70,7 +71,7 @@ export interface Told {
   timers: string[];
   words: { leader: string; follower: string; term: string; leads: string; service: string; lease: string }; // what the system calls them
   warnings: string; // as `conclave check` prints them
-  happenings: { at_ns: number; text: string; leader: string | null }[]; // who becomes leader here
+  happenings: { at_ns: number; text: string; leader: string | null; begins_storm: boolean }[]; // `leader`: who becomes leader here
   summary: string; // what `conclave run --all` appends
   run: RunResult;
 }
@@ -144,9 +145,14 @@ interface Exports extends WebAssembly.Exports {
 const ROWS = [["time", 8], ["flight", 32], ["vote", 24], ["write", 16], ["state", 56], ["link", 24]] as const;
 const EVENTS_MAX = 5_000_000; // an endless storm ends here
 
+// What a simulation holds in the engine's memory.
+interface Held {
+  runs: number[]; // the run, and its counterfactual run
+  words: number[]; // texts that the runs point into
+}
+
 export class Engine {
-  private runs: number[] = []; // the present one, and its counterfactual run
-  private kept: number[] = []; // texts that the runs point into
+  private shown: Held = { runs: [], words: [] }; // of the last scenario without an error
 
   private constructor(private readonly wasm: Exports, private readonly system: System) {}
 
@@ -182,40 +188,53 @@ export class Engine {
     return Object.fromEntries(rows) as Rows;
   }
 
-  private open(ask: Ask): Answer {
+  private open(ask: Ask, held: Held): Answer {
     const words = [ask.name, ask.text, ask.variant, ask.changes.flat().join("\0")].map((word) => this.give(word));
-    this.kept.push(...words);
+    held.words.push(...words);
     const [name = 0, text = 0, variant = 0, changes = 0] = words;
     const seed = ask.seed === "" ? 0n : BigInt(ask.seed);
     const run = this.wasm.run_open(name, text, variant, changes, ask.changes.length, ask.seed === "" ? 0 : 1, seed, EVENTS_MAX);
-    if (run !== 0) this.runs.push(run);
+    if (run !== 0) held.runs.push(run);
     const json = run === 0 ? undefined : this.taken(this.wasm.run_tell(run));
     if (json === undefined) throw new Error("The run needs more memory than a web page has.");
     const told = JSON.parse(json.replace(/("seed": ?)(\d+)/g, '$1"$2"')) as Told & { errors?: ScenarioError[] };
     return { errors: told.errors ?? [], told: told.errors === undefined ? told : undefined, rows: this.rowsOf(run) };
   }
 
-  // Runs a scenario, and its counterfactual run with these changes, if there are any. Keeps the runs for the other functions.
+  private release({ runs, words }: Held): void {
+    for (const run of runs) this.wasm.run_close(run);
+    for (const word of words) this.wasm.memory_free(word);
+  }
+
+  get hasRun(): boolean {
+    return this.shown.runs.length > 0;
+  }
+
+  // Runs a scenario, and its counterfactual run with these changes, if there are any. Keeps the runs for the other functions;
+  // but if the scenario has an error, the earlier runs stay. After an exception, the engine takes no more calls.
   simulate(ask: Ask, counterfactualChanges: [string, string][]): Both {
     this.system.files = new Map(ask.files) satisfies Files;
-    for (const run of this.runs) this.wasm.run_close(run);
-    for (const word of this.kept) this.wasm.memory_free(word);
-    this.runs = [];
-    this.kept = [];
-    const main = this.open(ask);
-    const counterfactual = counterfactualChanges.length === 0 ? undefined : this.open({ ...ask, changes: [...ask.changes, ...counterfactualChanges] });
-    if (main.told === undefined || counterfactual?.told === undefined) return { main, counterfactual, pairs: [] };
-    const pairs = this.taken(this.wasm.run_compare(this.runs[0] ?? 0, this.runs[1] ?? 0));
+    const held: Held = { runs: [], words: [] };
+    const main = this.open(ask, held);
+    if (main.told === undefined) {
+      this.release(held);
+      return { main, counterfactual: undefined, pairs: [] };
+    }
+    this.release(this.shown);
+    this.shown = held;
+    const counterfactual = counterfactualChanges.length === 0 ? undefined : this.open({ ...ask, changes: [...ask.changes, ...counterfactualChanges] }, held);
+    if (counterfactual?.told === undefined) return { main, counterfactual, pairs: [] };
+    const pairs = this.taken(this.wasm.run_compare(held.runs[0] ?? 0, held.runs[1] ?? 0));
     return { main, counterfactual, pairs: JSON.parse(pairs ?? "[]") as Pair[] };
   }
 
   explain(election: number, inCounterfactual: boolean): Causes | undefined {
-    const json = this.taken(this.wasm.run_explain(this.runs[inCounterfactual ? 1 : 0] ?? 0, election));
+    const json = this.taken(this.wasm.run_explain(this.shown.runs[inCounterfactual ? 1 : 0] ?? 0, election));
     return json === undefined ? undefined : (JSON.parse(json) as Causes);
   }
 
   draw(from: number, to: number, inCounterfactual: boolean): string | undefined {
-    return this.taken(this.wasm.run_draw(this.runs[inCounterfactual ? 1 : 0] ?? 0, from, to));
+    return this.taken(this.wasm.run_draw(this.shown.runs[inCounterfactual ? 1 : 0] ?? 0, from, to));
   }
 
   // The JSON schema, and in it the names of algorithms and systems.

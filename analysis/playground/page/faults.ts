@@ -143,6 +143,19 @@ export function removeFaults({ text, variant, changes }: Ask): TextChange[] | un
   return edits.length === 0 ? undefined : edits;
 }
 
+// Unless a variant is chosen, `conclave run` loads and runs all of them. So this adds one that changes nothing, and chooses it.
+// The others stay, because they make the options of their algorithms valid.
+export function withOneRun(ask: Ask, variants: string[]): Ask {
+  const tree = new Tree(ask.text);
+  const list = tree.value(tree.root, "variants");
+  if (ask.variant !== "" || list === undefined || tree.items(list).length === 0) return ask;
+  let variant = "as written";
+  while (variants.includes(variant)) variant += "_";
+  const entry = `{name: ${variant}, set: {}}`;
+  const { from, insert } = list.name === "FlowSequence" ? insertion(list.from + 1, `${entry}, `) : insertion(list.from, `- ${entry}\n${tree.indent(list)}`);
+  return { ...ask, variant, text: ask.text.slice(0, from) + insert + ask.text.slice(from) };
+}
+
 // In nanoseconds. NaN: the duration is drawn, or has several units.
 function duration(word: string): number {
   const [, number, unit = ""] = /^([\d.]+) ?([a-z]+)$/.exec(word) ?? [];

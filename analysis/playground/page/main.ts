@@ -2,12 +2,13 @@
 // text, and each change of the text runs the scenario again from the start.
 import { counterfactualIdeas } from "./actions";
 import { Client } from "./client";
+import { connectKeys, connectTabs, get } from "./controls";
 import { askOf, loadData, loadScenarios, textOf, type PageData } from "./data";
 import { Drafts } from "./drafts";
 import { instant, counterfactualChanges, counterfactualError, counterfactualName } from "./edit";
 import { Editor, inWords } from "./editor";
 import type { Answer, Ask, Both, Pair, Span } from "./engine";
-import { addFaults, endLinkFaults, removeFaults } from "./faults";
+import { addFaults, endLinkFaults, removeFaults, withOneRun } from "./faults";
 import { hintFor, restingTime } from "./hint";
 import { Lessons } from "./lessons";
 import { Menu } from "./menu";
@@ -30,16 +31,11 @@ const GROUPS = [["", "Examples"], ["pattern/", "Rules of thumb"], ["papers/", "F
 const SIZES = ["1", "2", "3", "4", "5", "6", "7", "9", "15", "25"];
 const SEED_MAX = 2n ** 64n - 1n;
 
-function get<T extends HTMLElement>(id: string, type: new () => T): T {
-  const found = document.getElementById(id);
-  if (!(found instanceof type)) throw new Error(`the page has no ${id}`);
-  return found;
-}
-
 class Page {
   private readonly stale = new Set(["scenario-panel"]); // panels that do not show the present run yet
   private scene: Scene | undefined;
   private counterfactual: Scene | undefined; // the same run with other settings
+  private sceneName = ""; // `runName` when the scene was made
   private pairs: Pair[] = []; // the elections of both
   private scenarios = new Map<string, string>();
   private running = false;
@@ -180,9 +176,11 @@ class Page {
   // in a few seconds. So it waits for the visitor when it has a leader.
   private begin(scene: Scene): void {
     this.isFresh = false;
-    const rest = this.hint.hidden ? undefined : restingTime(scene);
+    const { from } = this.data;
+    delete this.data.from; // it is a time of this run only
+    const rest = this.hint.hidden || from !== undefined ? undefined : restingTime(scene);
     this.player.rest = rest;
-    this.player.go(this.still.matches ? rest ?? 0 : 0);
+    this.player.go(from ?? (this.still.matches ? rest ?? 0 : 0));
     this.startPlaying();
   }
 
@@ -204,6 +202,12 @@ class Page {
     return askOf(this.edited);
   }
 
+  // What the page says about a run, apart from its text.
+  private get runName(): string {
+    const { name, variant, changes, seed, twin } = this.data;
+    return JSON.stringify([name, variant, changes, seed, twin]);
+  }
+
   // Runs the scenario again. Changes that come meanwhile are simulated together afterwards.
   private simulate(): void {
     if (this.drafts.present !== undefined || this.editor.text !== this.opened) {
@@ -219,15 +223,34 @@ class Page {
     while (this.changed) {
       await Promise.resolve(); // all changes of this moment count as one
       this.changed = false;
+      const { ask, runName } = this;
       try {
-        const { ask } = this;
-        this.show(ask, await this.client.simulate(ask, counterfactualChanges(this.data.twin)));
+        if (this.show(ask, await this.client.simulate(ask, counterfactualChanges(this.data.twin)))) this.sceneName = runName;
       } catch (error) {
-        delete document.body.dataset["traceHash"];
-        this.say(error instanceof Error ? error.message : String(error));
+        this.fail(error instanceof Error ? error.message : String(error));
       }
     }
     this.running = false;
+  }
+
+  // While the visitor types, the last valid run stays. Under another name it would be a wrong result.
+  private fail(problem: string): void {
+    delete document.body.dataset["traceHash"];
+    const sentence = /[.?]$/.test(problem) ? problem : `${problem}.`;
+    if (this.scene !== undefined && !this.isFresh && this.sceneName === this.runName) {
+      this.say(`${sentence} The view shows the last valid scenario.`);
+      return;
+    }
+    this.say(sentence);
+    this.scene = undefined;
+    this.player.pause();
+    this.showCounterfactual(undefined);
+    if (this.isFresh) this.showVariants([]);
+    document.body.classList.add("without-run");
+    document.title = "Conclave";
+    get("title", HTMLElement).textContent = this.data.name;
+    get("algorithm", HTMLElement).textContent = "no run";
+    for (const panel of ["events", "figures"]) get(panel, HTMLElement).replaceChildren();
   }
 
   private showCounterfactual(answer: Answer | undefined): void {
@@ -240,17 +263,18 @@ class Page {
     get("counterfactual", HTMLButtonElement).textContent = this.data.twin === "" ? "Compare other settings…" : "Change the other settings…";
   }
 
-  private show(ask: Ask, { main: answer, counterfactual, pairs }: Both): void {
-    this.pairs = pairs;
+  // False: the scenario has an error.
+  private show(ask: Ask, { main: answer, counterfactual, pairs }: Both): boolean {
     this.showButtons();
     this.editor.show(answer.errors, answer.told?.warnings ?? "");
     const [error] = answer.errors;
     const { told } = answer;
     if (told === undefined) {
-      this.say(error === undefined ? "The scenario is wrong." : `${error.line > 0 ? `Line ${error.line}: ` : ""}${inWords(error)}. The view shows the last valid scenario.`);
-      delete document.body.dataset["traceHash"];
-      return;
+      this.fail(error === undefined ? "The scenario is wrong" : `${error.line > 0 ? `Line ${error.line}: ` : ""}${inWords(error)}`);
+      return false;
     }
+    document.body.classList.remove("without-run");
+    this.pairs = pairs;
     const scene = new Scene({ ...answer, told });
     const before = this.scene?.told.run;
     const isIgnored = ask.text === this.injected && before?.trace_hash === told.run.trace_hash && before.faults.length === told.run.faults.length;
@@ -276,6 +300,7 @@ class Page {
     for (const panel of ["events", "figures"]) this.stale.add(panel);
     this.showPanels();
     this.player.go(this.player.time);
+    return true;
   }
 
   // The legends leave out what this run cannot show.
@@ -370,20 +395,23 @@ class Page {
 
   // ---- Actions -------------------------------------------------------------------------------
 
-  private pick(scene: Scene | undefined, node: number, peer?: number): void {
+  // Opens the menu of the cluster, of a server, or of a link. The time stands still meanwhile.
+  private pick(scene: Scene | undefined, node?: number, peer?: number): void {
     if (scene === undefined) return;
     this.player.pause();
-    if (peer === undefined) this.menu.forServer(scene, node, this.player.time);
+    const last = scene.told.end_ns - scene.told.settle_ns;
+    if (this.player.time >= last) this.menu.refuse(`No fault can begin after ${seconds(last)}, because then the run ends or the cluster recovers. Go back in time first.`);
+    else if (node === undefined) this.menu.forCluster(scene);
+    else if (peer === undefined) this.menu.forServer(scene, node, this.player.time);
     else this.menu.forLink(scene, node, peer);
   }
 
   private askForCounterfactual(): void {
     const { scene } = this;
-    if (scene === undefined) return;
     const field = get("counterfactual-changes", HTMLTextAreaElement);
     field.value = this.data.twin;
     field.setCustomValidity("");
-    get("counterfactual-ideas", HTMLElement).replaceChildren(...ideaButtons(field, counterfactualIdeas(scene)));
+    get("counterfactual-ideas", HTMLElement).replaceChildren(...ideaButtons(field, scene === undefined ? [] : counterfactualIdeas(scene)));
     get("counterfactual-dialog", HTMLDialogElement).showModal();
   }
 
@@ -393,15 +421,7 @@ class Page {
   }
 
   private act(entries: string[]): void {
-    const { scene } = this;
-    if (scene === undefined) return;
-    const { time } = this.player;
-    const last = scene.told.end_ns - scene.told.settle_ns;
-    if (time >= last) {
-      this.say(`No fault can begin after ${seconds(last)}, because then the run ends or the cluster recovers. Go back in time first.`);
-      return;
-    }
-    const at = instant(time, this.player.pace < 0.02);
+    const at = instant(this.player.time, this.player.pace < 0.02);
     try {
       this.editor.add(addFaults(this.editor.text, this.data.variant, entries.map((entry) => `{at: ${at}, ${entry}}`)));
       this.injected = this.editor.text;
@@ -464,8 +484,10 @@ class Page {
 
   private async copyCommand(): Promise<void> {
     // After an error, the picture shows another run.
-    const run = document.body.dataset["traceHash"] === undefined ? undefined : this.scene?.told.run;
-    const text = command(this.ask, this.data.seed === "" ? run?.seed ?? "" : this.data.seed, this.scenarios.get(this.data.name));
+    const told = document.body.dataset["traceHash"] === undefined ? undefined : this.scene?.told;
+    const run = told?.run;
+    const ask = told === undefined ? this.ask : withOneRun(this.ask, told.variants);
+    const text = command(ask, this.data.seed === "" ? run?.seed ?? "" : this.data.seed, this.scenarios.get(this.data.name));
     this.showCopied(text, await copy(text), run === undefined
       ? "this command. The page cannot run its scenario, so the command does not repeat the run that you see"
       : "this command: in a terminal, it repeats exactly this run");
@@ -489,7 +511,7 @@ class Page {
       const more = get("more", HTMLButtonElement);
       more.setAttribute("aria-expanded", String(more.getAttribute("aria-expanded") !== "true"));
     });
-    this.on("cluster", () => this.scene !== undefined && this.menu.forCluster(this.scene));
+    this.on("cluster", () => this.pick(this.scene));
     this.on("counterfactual", () => this.askForCounterfactual());
     const settings = get("counterfactual-changes", HTMLTextAreaElement);
     this.on("counterfactual-show", () => settings.setCustomValidity(counterfactualError(settings.value)));
@@ -518,8 +540,12 @@ class Page {
     speed.addEventListener("change", () => { player.speed = Number(speed.value); });
     window.addEventListener("hashchange", () => location.reload()); // somebody pasted another link
     this.messages.onChoice(() => player.ask());
-    this.connectTabs();
-    this.connectKeys();
+    connectTabs(() => {
+      this.showPanels();
+      this.editor.refresh();
+      player.ask();
+    });
+    connectKeys();
     new ResizeObserver(() => {
       this.stage.arrange();
       this.counterfactualStage.arrange();
@@ -529,42 +555,6 @@ class Page {
       this.stage.readColours();
       this.counterfactualStage.readColours();
       player.ask();
-    });
-  }
-
-  private connectTabs(): void {
-    const tabs = [...document.querySelectorAll<HTMLButtonElement>("[role=tab]")];
-    const choose = (chosen: HTMLButtonElement): void => {
-      for (const tab of tabs) {
-        tab.setAttribute("aria-selected", String(tab === chosen));
-        tab.tabIndex = tab === chosen ? 0 : -1;
-        get(tab.getAttribute("aria-controls") ?? "", HTMLElement).hidden = tab !== chosen;
-      }
-      this.showPanels();
-      this.editor.refresh();
-      this.player.ask();
-    };
-    tabs.forEach((tab, index) => {
-      tab.addEventListener("click", () => choose(tab));
-      tab.addEventListener("keydown", (event) => {
-        const step = event.key === "ArrowRight" ? 1 : event.key === "ArrowLeft" ? tabs.length - 1 : 0;
-        const next = tabs[(index + step) % tabs.length];
-        if (step === 0 || next === undefined) return;
-        choose(next);
-        next.focus();
-      });
-    });
-  }
-
-  // Keys work wherever nothing else needs them.
-  private connectKeys(): void {
-    document.addEventListener("keydown", (event) => {
-      const target = event.target instanceof HTMLElement ? event.target : document.body;
-      if (target.closest("input, select, button, dialog, .cm-editor, summary") !== null || event.ctrlKey || event.metaKey) return;
-      const id = { " ": "play", "ArrowLeft": "back", "ArrowRight": "step", "e": "election" }[event.key];
-      if (id === undefined) return;
-      event.preventDefault();
-      get(id, HTMLButtonElement).click();
     });
   }
 }

@@ -76,6 +76,11 @@ export class Menu {
     return made;
   }
 
+  // Says why there is nothing to choose.
+  refuse(reason: string): void {
+    this.fill("No fault can begin now", [], [element("p", "", reason)]);
+  }
+
   forServer(scene: Scene, node: number, time: number): void {
     const name = scene.told.nodes[node]?.name ?? "";
     const peers = element("p", "peers", `Messages between ${name} and `);

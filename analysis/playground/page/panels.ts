@@ -103,7 +103,7 @@ export class Why {
 // A row for the end of each fault that blocks or holds messages.
 function restoredLinks({ told }: Scene): Told["happenings"] {
   return told.run.faults.flatMap(({ kind, target, begin_ns, end_ns }) =>
-    (["block", "hold"].includes(kind) && end_ns > begin_ns && end_ns < told.end_ns ? [{ at_ns: end_ns, text: `fault ends: ${kind} ${target}`, leader: null }] : []));
+    (["block", "hold"].includes(kind) && end_ns > begin_ns && end_ns < told.end_ns ? [{ at_ns: end_ns, text: `fault ends: ${kind} ${target}`, leader: null, begins_storm: false }] : []));
 }
 
 export class EventList {
@@ -115,14 +115,19 @@ export class EventList {
   show(scene: Scene, above: HTMLElement[]): void {
     const lines = (this.lines = new Moments(this.go, 3));
     const rows = [...scene.told.happenings, ...restoredLinks(scene)].sort((a, b) => a.at_ns - b.at_ns);
-    for (const { at_ns, text, leader } of rows.slice(0, ROWS_MAX)) {
+    const { elections } = scene.told.run;
+    for (const { at_ns, text, leader, begins_storm } of rows.slice(0, ROWS_MAX)) {
       const item = lines.add(at_ns, text);
-      const election = scene.told.run.elections.find((one) => one.decided_ns === at_ns && leader !== null && one.winner === leader);
+      const election = begins_storm
+        ? elections.filter((one) => one.started_ns <= at_ns).at(-1)
+        : elections.find((one) => one.decided_ns === at_ns && leader !== null && one.winner === leader);
       if (election !== undefined) item.append(this.why.button(election.number, item));
     }
     const parts: HTMLElement[] = scene.told.about === "" ? [] : [this.about(scene.told.about)];
     if (scene.told.happenings.length === 0) parts.push(element("p", "", `No server became ${scene.told.words.leader}, and no fault began.`));
-    this.host.replaceChildren(...above, ...parts, lines.list);
+    const left = rows.length - ROWS_MAX;
+    const rest = left > 0 ? [element("p", "rest", `… and ${left} more. The timeline shows the whole run.`)] : [];
+    this.host.replaceChildren(...above, ...parts, lines.list, ...rest);
   }
 
   private about(text: string): HTMLElement {

@@ -14,9 +14,6 @@ interface OpenFile {
 
 export type Files = ReadonlyMap<string, string>; // path and text
 
-// The engine has exited, for example for lack of memory, and can take no more calls.
-export class Exit extends Error {}
-
 export class System {
   private readonly open = new Map<number, OpenFile>([[FOLDER, { path: "", bytes: undefined, offset: 0 }]]);
   memory: WebAssembly.Memory | undefined;
@@ -125,7 +122,7 @@ export class System {
         _inherited: bigint, _fdflags: number, result: number) => this.openPath(folder, at, length, result),
       poll_oneoff: () => BAD_FILE,
       proc_exit: (code: number) => {
-        throw new Exit(this.last === "" ? `the engine ended with status ${code}` : this.last);
+        throw new Error(this.last === "" ? `the engine ended with status ${code}` : this.last);
       },
     };
   }

@@ -1,7 +1,6 @@
 // Runs the engine beside the page, so that the page never freezes.
 import { unpack } from "./data";
 import { Engine, type Ask, type Both, type Causes, type Schema } from "./engine";
-import { Exit } from "./wasi";
 
 export type Request =
   | { id: number; what: "start"; engine: string }
@@ -13,20 +12,12 @@ export type Request =
 export type Response = { id: number; result?: Both | Causes | Schema | string | undefined; failure?: string };
 
 let compiled: Promise<WebAssembly.Module> | undefined;
-let running: Engine | undefined; // undefined at first, and after an exit
-let shown: { ask: Ask; counterfactual: [string, string][] } | undefined; // the last simulation, if it had an answer
+let running: Engine | undefined; // undefined at first, and after a failure
+let shown: { ask: Ask; counterfactual: [string, string][] } | undefined; // the last simulation without an error
 
 function compile(packed: string): Promise<WebAssembly.Module> {
   const file = new globalThis.Response(unpack(packed, "gzip"), { headers: { "Content-Type": "application/wasm" } });
   return WebAssembly.compileStreaming(file);
-}
-
-// A new engine repeats the runs that the page shows, because the page can still ask about them.
-async function start(): Promise<Engine> {
-  if (compiled === undefined) throw new Error("the engine has not started");
-  const engine = await Engine.start(await compiled);
-  if (shown !== undefined) engine.simulate(shown.ask, shown.counterfactual);
-  return engine;
 }
 
 async function answer(request: Request): Promise<Response["result"]> {
@@ -34,14 +25,16 @@ async function answer(request: Request): Promise<Response["result"]> {
     compiled = compile(request.engine);
     self.postMessage({ id: 0 } satisfies Response);
   }
-  if (request.what === "simulate") shown = undefined;
-  const engine = (running ??= await start());
+  if (compiled === undefined) throw new Error("the engine has not started");
+  const engine = (running ??= await Engine.start(await compiled));
+  // A new engine repeats the runs that the page still shows.
+  if ("inCounterfactual" in request && !engine.hasRun && shown !== undefined) engine.simulate(shown.ask, shown.counterfactual);
   switch (request.what) {
     case "start":
       return "";
     case "simulate": {
       const both = engine.simulate(request.ask, request.counterfactual);
-      shown = request;
+      if (both.main.told !== undefined) shown = request;
       return both;
     }
     case "explain":
@@ -61,8 +54,9 @@ async function respond(request: Request): Promise<void> {
     const result = response.result;
     if (typeof result === "object" && "main" in result) moved.push(...Object.values(result.main.rows), ...Object.values(result.counterfactual?.rows ?? {}));
   } catch (error) {
-    if (error instanceof Exit) running = undefined;
-    response.failure = error instanceof Error ? error.message : String(error);
+    running = undefined; // it has stopped in the middle of its work
+    const reason = error instanceof Error ? error.message : String(error);
+    response.failure = error instanceof WebAssembly.RuntimeError ? `The simulator has crashed, which is a bug in Conclave (${reason})` : reason;
   }
   self.postMessage(response, { transfer: moved });
 }

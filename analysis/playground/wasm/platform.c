@@ -13,6 +13,7 @@
 #include "analysis/runner/assertion.h"
 #include "analysis/runner/load_stored.h"
 #include "scenarios/language/read/catalog.h"
+#include "sim/assert.h"
 
 const char build_digest[] = "playground";
 
@@ -30,6 +31,14 @@ bool interrupt_came(void)
 void leftovers_exit(const char *line)
 {
     fputs(line, stderr);
+    _Exit(EXIT_MACHINE);
+}
+
+_Noreturn void sim_assert_failed(const char *condition, const char *function, const char *file,
+                                 int line)
+{
+    fprintf(stderr, "This is a bug in Conclave: failed assertion `%s` in %s() at %s:%d", condition,
+            function, file, line);
     _Exit(EXIT_MACHINE);
 }
 

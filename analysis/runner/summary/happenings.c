@@ -289,6 +289,7 @@ void happenings_write_json(struct arena *arena, struct json *j, const struct run
         json_text(j, "text", builder_close(&b));
         json_node(j, "leader", record->scenario,
                   begins ? record->result.leaderships[h->index].node : NODE_NONE);
+        json_bool(j, "begins_storm", h->kind == STORM_BEGAN);
         json_end(j, '}');
     }
     json_end(j, ']');
