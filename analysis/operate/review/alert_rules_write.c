@@ -156,7 +156,13 @@ static void write_head(FILE *out, const struct alert_rules *rules)
         write_comment(out, rules->setup);
 }
 
-void alert_rule_write_yaml(FILE *out, const struct alert_rules *rules, enum alert_rule_kind kind)
+static void begin_group(FILE *out)
+{
+    fprintf(out, "groups:\n  - name: leader-election\n    interval: %us\n    rules:\n",
+            ALERT_SCRAPE_SECONDS / 2);
+}
+
+static void write_rule(FILE *out, const struct alert_rules *rules, enum alert_rule_kind kind)
 {
     const struct alert_rule *rule = &rules->of[kind];
     fprintf(out, "      - alert: %s\n        expr: |-\n          ", rule->name);
@@ -183,6 +189,12 @@ void alert_rule_write_yaml(FILE *out, const struct alert_rules *rules, enum aler
     fputc('\n', out);
 }
 
+void alert_rule_write_yaml(FILE *out, const struct alert_rules *rules, enum alert_rule_kind kind)
+{
+    begin_group(out);
+    write_rule(out, rules, kind);
+}
+
 void alert_rules_write(FILE *out, const struct alert_rules *rules)
 {
     if (rules->count == 0) {
@@ -192,11 +204,10 @@ void alert_rules_write(FILE *out, const struct alert_rules *rules)
         return;
     }
     write_head(out, rules);
-    fprintf(out, "groups:\n  - name: leader-election\n    interval: %us\n    rules:\n",
-            ALERT_SCRAPE_SECONDS / 2);
+    begin_group(out);
     for (enum alert_rule_kind kind = 0; kind < ALERT_RULE_COUNT; kind++)
         if (rules->of[kind].gap == ALERT_GAP_NONE) {
-            alert_rule_write_yaml(out, rules, kind);
+            write_rule(out, rules, kind);
         } else {
             fputs("      # ", out);
             write_gap(out, rules, kind);

@@ -266,6 +266,13 @@ static void put_checklist(const struct writer *w)
                          arena_format(p->arena, "The model leaves out %s.", missing));
 }
 
+/* Copies the block above it. If the browser forbids that, the block is at least selected. */
+static const char copy_button[]
+    = "<p><button class=\"copy\" onclick=\"const block = this.parentNode.previousElementSibling; "
+      "getSelection().selectAllChildren(block); "
+      "navigator.clipboard?.writeText(block.textContent)"
+      ".then(() => this.textContent = 'Copied', () => {})\">Copy this rule</button></p>\n";
+
 static void put_alerts(const struct writer *w)
 {
     const struct sheet *p = w->sheet;
@@ -281,6 +288,7 @@ static void put_alerts(const struct writer *w)
             continue;
         alert_rule_write_yaml(builder_open(&b, p->arena), rules, kind);
         sheet_put_code(p, builder_close(&b));
+        sheet_put_html(p, copy_button);
     }
     if (rules->count == 0)
         return;
@@ -357,12 +365,29 @@ static void put_input(const struct sheet *p, const struct review_input *input,
 
 /* ---- The whole report ------------------------------------------------------------------------ */
 
+/* The model and its commands number the members, but their operators know them by name. */
+static void put_member_names(const struct writer *w)
+{
+    const struct cluster *c = w->all->input.imported.cluster;
+    const uint32_t members = scenario_first_members(w->review->scenario);
+    const char *names = "";
+    for (uint32_t i = 0; c != NULL && i < c->nodes.count && i < members; i++) {
+        const char *name = member_label(&c->members[i]);
+        if (*name != '\0')
+            names = arena_format(w->sheet->arena, "%s%sn%u is %s", names,
+                                 *names != '\0' ? ", " : "", i + 1, name);
+    }
+    if (*names != '\0')
+        sheet_put(w->sheet, SHEET_NOTE, "In this review, %s.", names);
+}
+
 static void put_review(const struct sheet *p, const struct reviews *all, const struct review *r)
 {
     struct writer w = {p, all, r, {0}};
     put_answer(&w);
     sheet_put(p, SHEET_HEADING, "Layout");
     review_put_layout(p, r);
+    put_member_names(&w);
     put_assumptions(&w, COVERS_MACHINES | COVERS_REGIONS);
     if (r->survey->case_count > 0)
         put_failures(&w);

@@ -28,6 +28,8 @@ done
 # The report has each line of the rules, to copy. Its checklist colours every "no", and it has no column without content.
 ends_with 0,1 review a.yaml --alerts rules.yml -o a.md --quiet
 if grep '^      ' rules.yml | grep -vxFf a.md; then fail "the report lacks these lines of the rules"; fi
+awk '/^```/ { file = "" } /^groups:$/ { file = "block" ++blocks ".yml" } file != "" { print >file }' a.md
+promtool check rules block{1,2,3,4}.yml >out 2>&1 || fail "promtool refuses a block of the report"
 echo '{duration: 1m, system: etcd, cluster: {nodes: 3}}' >a.yaml
 ends_with 0,1 review a.yaml -o a.html --quiet
 grep -q '<tr class="limit">.*<b>no</b>' a.html || fail "a no has no colour"
