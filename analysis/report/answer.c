@@ -251,10 +251,27 @@ static void write_table(struct report *r, const struct overview *whole)
             if (r->shown[o.rows[i]])
                 o.rows[o.row_count++] = o.rows[i];
     }
+    if (r->playground != NULL && o.grid.cells == NULL) {
+        o.players = (const char **) arena_array(&r->arena, r->groups.count, sizeof *o.players);
+        for (uint32_t i = 0; i < o.row_count; i++)
+            o.players[o.rows[i]] = report_play_button(r, o.rows[i]);
+    }
     const struct overview_notes notes = overview_write_html(r->out, &o);
     for (unsigned i = 0; i < notes.count; i++)
         report_element(r->out, i == 0 ? "<ul class=\"note\">\n<li>" : "<li>", notes.lines[i],
                        i + 1 == notes.count ? "</li>\n</ul>\n" : "</li>\n");
+}
+
+/* A grid has no row for a variant. So the choice gets a button below it, or else the variant with
+ * the worst problem. The others have theirs in their details. */
+static void write_player_of_grid(struct report *r)
+{
+    const uint32_t choice = r->verdict->outcome.choice;
+    const uint32_t variant = choice != GROUP_NONE ? choice : report_worst_variant(r);
+    const char *button = report_play_button(r, variant);
+    if (button != NULL)
+        fprintf(r->out, "<p>The worst run of <b>%s</b>: %s</p>\n", report_variant(r, variant),
+                button);
 }
 
 bool report_judge(struct report *r)
@@ -289,8 +306,12 @@ bool report_answer(struct report *r)
         return false;
     if (has_table)
         write_table(r, &o);
+    if (o.grid.cells != NULL)
+        write_player_of_grid(r);
     if (r->groups.count == 1)
         write_summary(r, 0);
+    if (!has_table)
+        report_play(r, 0);
     fputs("</header>\n", r->out);
     if (v->is_advice)
         write_advice(r, v);

@@ -113,13 +113,11 @@ bool report_diagram(struct report *r, int64_t run)
     bool good
         = status != EXIT_MACHINE
           || failure_set(r->failure, "%s: run %" PRId64 " could not be repeated", r->path, run);
-    if (status == EXIT_WELL && stored.comparison.differs) {
+    if (status == EXIT_WELL && stored.comparison.differs)
         write_difference(r, &stored);
-    } else if (status == EXIT_WELL) {
+    else if (status == EXIT_WELL)
         good = write_diagram(r, &stored, &first);
-        if (good)
-            report_play(r, &stored);
-    } else if (good)
+    else if (good)
         fputs("<p>This version of Conclave cannot repeat the run. <code>conclave report</code> "
               "printed the reason.</p>\n",
               r->out);

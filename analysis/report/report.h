@@ -42,6 +42,8 @@ struct report {
     struct election_causes causes;
     const struct writer_time *writer_times; /* of all runs, by id; see report_writer_time() */
     size_t writer_time_count;
+    struct playable_run *playable; /* the runs for which report_play_button() was asked */
+    uint32_t playable_count;
     size_t picture_bytes;            /* of the pictures so far */
     struct stored_overview overview; /* report_write() reads it */
     struct arena arena;              /* of report_write(), which reports its failure and frees it */
@@ -67,7 +69,7 @@ bool report_answer(struct report *report); /* the first screen, and the settings
 bool report_default_plot(struct report *report, const struct plot_source *source);
 bool report_worst_problem(struct report *report); /* names the worst run */
 bool report_lanes(struct report *report); /* of its seed; of many variants, it chooses a sample */
-bool report_worst_details(struct report *report); /* that seed for each variant */
+bool report_worst_details(struct report *report); /* each variant's own worst run */
 bool report_elections(struct report *report);     /* over time, for the runs of the lanes */
 bool report_summaries(struct report *report);
 bool report_variants(struct report *report);     /* compares the values; marks best and worst */
@@ -77,6 +79,8 @@ bool report_pictures(struct report *report);
 /* The variant with the worst problem, for the other sections. */
 uint32_t report_worst_variant(const struct report *report);
 int64_t report_worst_seed(const struct report *report);
+/* The run with the worst problem of a variant, or else its first run. NULL: it has no such run. */
+const struct grouped_run *report_worst_run(const struct report *report, uint32_t group);
 bool report_about(struct report *report);  /* what was simulated */
 bool report_origin(struct report *report); /* scenario, parameters, version, trace hashes */
 
@@ -118,8 +122,10 @@ void report_repeat(struct report *report, FILE *out, const char *command, int64_
 bool report_entry(FILE *out, uint32_t index, uint32_t count);
 void report_entries_end(FILE *out, uint32_t count);
 
-struct loaded_run; /* analysis/runner/load_stored.h */
-/* Writes a button that opens the run in the playground, if the report has one. */
-void report_play(struct report *r, const struct loaded_run *stored);
+/* The markup of a button that plays report_worst_run() in the playground, from shortly before its
+ * worst problem. NULL: the report has no playground, or this program does not repeat the run. */
+const char *report_play_button(struct report *report, uint32_t group);
+/* Writes that button, if there is one, as a paragraph. */
+void report_play(struct report *report, uint32_t group);
 
 #endif

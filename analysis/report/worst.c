@@ -1,5 +1,6 @@
-/* The report's section about the worst run. All variants are shown with the seed of that run, so
- * that they meet the same network and, mostly, the same faults. */
+/* The report's section about the worst run. The lanes show all variants with the seed of that run,
+ * so that they meet the same network and, mostly, the same faults. The details of a variant are
+ * about its own worst run. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -21,15 +22,31 @@ static const struct grouped_run *run_of(const struct report *r, uint32_t group, 
     return NULL;
 }
 
+const struct grouped_run *report_worst_run(const struct report *r, uint32_t group)
+{
+    const enum problem_kind kind = problems_worst(&r->problems[group]);
+    if (kind != PROBLEM_COUNT)
+        return run_of(r, group, (int64_t) r->problems[group].of[kind].seed);
+    for (size_t i = 0; i < r->groups.run_count; i++)
+        if (r->groups.runs[i].group == group)
+            return &r->groups.runs[i];
+    return NULL;
+}
+
 /* ---- The details of a run -------------------------------------------------------------------- */
 
-static bool write_details(struct report *r, uint32_t group, int64_t run, bool open, bool pictures)
+static bool write_details(struct report *r, uint32_t group, const struct grouped_run *worst,
+                          bool open, bool pictures)
 {
+    const int64_t run = worst->id;
     static const char *const words[] = {"why", "timeline", "replay"};
     fprintf(r->out, "<details%s><summary>Details", open ? " open" : "");
     if (r->groups.count > 1)
-        fprintf(r->out, ": <b>%s</b>", report_variant(r, group));
-    fputs("</summary>\n<p>", r->out);
+        fprintf(r->out, ": <b>%s</b>, its worst seed %" PRIu64, report_variant(r, group),
+                (uint64_t) worst->seed);
+    fputs("</summary>\n", r->out);
+    report_play(r, group);
+    fputs("<p>", r->out);
     /* Without an election, `why` begins with the worst problem. */
     const char *bound
         = problems_worst(&r->problems[group]) < PROBLEM_OUTAGE ? NULL : "downtime.max";
@@ -51,16 +68,15 @@ static bool write_details(struct report *r, uint32_t group, int64_t run, bool op
 bool report_worst_details(struct report *r)
 {
     const uint32_t worst = report_worst_variant(r);
-    const int64_t seed = report_worst_seed(r);
     bool good = true, are_all_drawn = true;
     const size_t before = r->picture_bytes;
     for (uint32_t i = 0; good && i < r->groups.count; i++) {
         const uint32_t group = i == 0 ? worst : i - (i <= worst); /* the worst one first */
-        const struct grouped_run *run = run_of(r, group, seed);
+        const struct grouped_run *run = report_worst_run(r, group);
         if (run == NULL)
             continue;
         are_all_drawn = i < DETAILED_MAX && r->picture_bytes - before < DETAILED_BYTES_MAX;
-        good = write_details(r, group, run->id, i == 0, are_all_drawn);
+        good = write_details(r, group, run, i == 0, are_all_drawn);
     }
     if (!are_all_drawn)
         fputs("<p class=\"note\">Only the first variants have plots in their details. The commands "

@@ -206,7 +206,7 @@ static void write_part(FILE *out, const struct overview *o, size_t first, enum g
 {
     const struct overview_column *columns = o->columns + first;
     const size_t left = o->column_count - first, count = left < PART_COLUMNS ? left : PART_COLUMNS;
-    char alignment[GRID_COLUMNS_MAX + 1] = "l";
+    char alignment[GRID_COLUMNS_MAX + 2] = "l";
     const char *headings[GRID_COLUMNS_MAX] = {o->heading};
     int widths[GRID_COLUMNS_MAX] = {names_width(o, wraps)}, value_widths[PART_COLUMNS] = {0};
     struct grid g = {o->arena, alignment, .heading_count = 1, .sortable = true, .labelled = true};
@@ -218,11 +218,18 @@ static void write_part(FILE *out, const struct overview *o, size_t first, enum g
         value_widths[c] = form == GRID_AS_TEXT ? w.value : 0;
     }
     add_headings(&g, headings, widths, count + 1);
+    const bool has_players = o->players != NULL && first == 0;
+    if (has_players) {
+        alignment[count + 1] = 'l';
+        GRID_CELL(&g, .text = "worst run");
+    }
     for (uint32_t i = 0; i < o->row_count; i++) {
         GRID_CELL(&g, .text = o->names[o->rows[i]]);
         for (size_t c = 0; c < count; c++)
             add_cell(&g, &columns[c].cells[o->rows[i]], value_widths[c],
                      form == GRID_AS_TEXT ? palette_for(out) : palette(false));
+        if (has_players)
+            GRID_CELL(&g, .text = "", .markup = o->players[o->rows[i]]);
     }
     if (form == GRID_AS_HTML)
         grid_write_html(out, &g, "Variants", "sortable values");

@@ -122,10 +122,12 @@ equal 'the choice' "$chosen" 'label,chosen "raft",1 "bully",0'
 [ "$(grep -oE 'data-label="(outage p99|mean outage)"[^/]*<b>≥ 37 s' "$work/down.html" | wc -l)" = 2 ] || fail "an open outage is no bound in the table"
 if grep -E '(longest|median|worst value|up to|all runs:) 37 s' "$work/down.html"; then fail "an open outage has a length"; fi
 
-# The worst run is that with the longest outage. Each variant is shown with its seed.
+# The worst run is that with the longest outage. The lanes have its seed, and the details of each variant have its own worst run.
 worst=$(sqlite3 "$work/many.db" "SELECT seed FROM run JOIN metric ON run.id = run_id WHERE name = 'downtime.max' ORDER BY value DESC LIMIT 1")
 shown=$(sed -n '/<h2>The worst run/,/<h3>Elections over/p' "$work/many.html" | sed -n 's/.*conclave replay [^ ]* \([0-9]*\)<.*/\1/p' | paste -sd ,)
-[ "$(sqlite3 "$work/many.db" "SELECT count(*), min(seed), max(seed) FROM run WHERE id IN ($shown)")" = "12|$worst|$worst" ] || fail "the runs $shown do not have the seed $worst"
+outages="run JOIN metric ON run.id = run_id WHERE name = 'write_outage.max'" # the scenario has clients
+equal 'the variants whose details have their worst run' 12 "$(sqlite3 "$work/many.db" "SELECT count(DISTINCT variant) FROM $outages AND run.id IN ($shown)
+    AND (variant, value) IN (SELECT variant, max(value) FROM $outages GROUP BY variant)")"
 
 lanes=$(sed -n '/<h2>The worst run/,$p' "$work/many.html" | sed -n '/<figure>/{p;q}' || true)
 [[ $lanes == *" of the 12 variants"* && $lanes == *"per variant, seed $worst."* ]] || fail "the lanes are not those of seed $worst"

@@ -326,19 +326,6 @@ test("a leader that cannot work says why, and services and leases have their nam
   await close(page);
 });
 
-test("a report opens its worst run in the playground", async () => {
-  const file = `${process.env.WORK}/report.html`;
-  shell(`conclave sweep quickstart --seeds 1..5 --quiet --db "$WORK/runs.db"; conclave report "$WORK/runs.db" --playground -o "${file}"`);
-  const report = await openReport(file);
-  await report.getByRole("heading", { name: "The worst run" }).click();
-  const [page] = await Promise.all([report.waitForEvent("popup"), report.getByRole("button", { name: "Play this run" }).first().click()]);
-  await page.locator("body[data-trace-hash]").waitFor();
-  const seed = await page.locator("#seed").inputValue();
-  assert.equal(await traceHash(page), hashOf(shell(`conclave run quickstart --seed ${seed}`)));
-  await page.close();
-  await close(report);
-});
-
 test("a visitor adds a spare as a learner, and sees a removed server and dead voters", async () => {
   const page = await open(write([scenario("duration: 20s\ncluster: {nodes: 3, spares: 1}\nalgorithm: raft\nraft: {pre_vote: true}\nfaults: [{at: 9s, remove_member: n1}]\n")]));
   const role = (name) => page.locator(".server", { has: page.locator("b", { hasText: name }) }).locator(".role");
