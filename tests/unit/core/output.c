@@ -9,8 +9,8 @@
 #include "tests/unit/core/finished.h"
 
 /* Two traces, so that each may replace the other. */
-#define OLD "0.1 #1 old"
-#define NEW "0.2 #2 new"
+#define OLD "0.100000000 #1 old"
+#define NEW "0.200000000 #2 new"
 
 static void write_over(const char *path, bool keep)
 {
