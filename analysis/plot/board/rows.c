@@ -89,6 +89,18 @@ static double texts_width(const struct sheet *s, const struct bar *bar)
 
 /* ---- Widths ---------------------------------------------------------------------------------- */
 
+/* `text` can be NULL. */
+static double widest_word(const struct sheet *s, const char *text)
+{
+    double widest = 0;
+    for (const char *word = text; word != NULL && *word != '\0'; word += strspn(word, " ")) {
+        const int length = (int) strcspn(word, " ");
+        widest = fmax(widest, pen_width(s, phrase_format("%.*s", length, word).text, TYPE_BOLD));
+        word += length;
+    }
+    return widest;
+}
+
 static struct table_part part_of(const struct board *b, const struct sheet *s)
 {
     struct table_part t = {b, s, .measure = *s};
@@ -101,6 +113,7 @@ static struct table_part part_of(const struct board *b, const struct sheet *s)
         const double room = b->series_count > 1 ? 0.7 * most : most;
         t.headings = fmax(t.headings, letters_wrap(heading, room, LINES_MAX, s->cells).width);
     }
+    t.names = fmax(t.names, widest_word(s, b->series_heading) - t.headings);
     t.names = fmin(t.names, most) + (s->cells ? 2 * LETTERS_CELL : WORD_GAP);
     t.headings += t.headings > 0 ? 1 : 0;
     return t;

@@ -123,6 +123,11 @@ for metric in downtime.total leader_changes; do
     awk -F, -v from="$from" 'NR > 1 && $6 > $5 / 3 && $6 < from { exit 1 }' log.csv || fail "$from cuts an interval" log.csv
 done
 
+# ---- A heading above short names breaks only between words ----
+ends_with 0 sweep s.yaml --vary algorithm=raft,lease --runs 2 --db names.db
+ends_with 0 plot names.db --y-label implementation --metric downtime.total -o heading.svg
+grep -q '>implementation<' heading.svg || fail "a word of the heading is broken"
+
 # ---- One column of a paper ----
 for name in curves rows; do
     for kind in overview distribution; do
