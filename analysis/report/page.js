@@ -23,7 +23,7 @@ for (const button of document.querySelectorAll("button.play"))
     const page = new TextDecoder().decode(Uint8Array.from(packed, (letter) => letter.charCodeAt(0)));
     const place = '<script type="application/json" id="scenario">';
     const data = JSON.parse(document.getElementById(`run-${button.dataset.run}`).content.textContent);
-    const run = JSON.stringify({ ...data, from: Number(button.dataset.from) }).replaceAll("<", "\\u003c");
+    const run = JSON.stringify({ ...data, isStored: true, from: Number(button.dataset.from) }).replaceAll("<", "\\u003c");
     const whole = page.replace(place, () => place + run);
     open(URL.createObjectURL(new Blob([whole], { type: "text/html;charset=utf-8" })));
   });

@@ -155,7 +155,7 @@ bool report_worst_problem(struct report *r)
 {
     const uint32_t worst = report_worst_variant(r);
     const enum problem_kind kind = problems_worst(&r->problems[worst]);
-    fprintf(r->out, "<p>Seed %" PRId64 ". ", report_worst_seed(r));
+    fprintf(r->out, "<p>Seed %" PRIu64 ". ", (uint64_t) report_worst_seed(r));
     bool good = true;
     if (kind == PROBLEM_COUNT)
         wording_put(r->out, &r->groups.wording, "No run had an outage or a leader change.");

@@ -10,6 +10,7 @@ export interface PageData {
   files: [string, string][]; // path and text of the scenario's samples
   twin: string; // the lines KEY=VALUE of the counterfactual run, as for `why --twin`; links have this name
   from?: number; // the time at which the player begins, in nanoseconds
+  isStored?: boolean; // `changes` include those of the run's variant, and would override any other variant
 }
 
 export function askOf({ name, text, variant, changes, seed, files }: PageData): Ask {

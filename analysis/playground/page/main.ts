@@ -337,7 +337,7 @@ class Page {
   private showVariants(names: string[]): void {
     this.variant.replaceChildren(new Option("as written", ""), ...names.map((name) => new Option(name, name)));
     this.variant.value = this.data.variant;
-    get("variants", HTMLElement).hidden = names.length === 0;
+    get("variants", HTMLElement).hidden = names.length === 0 || this.data.isStored === true;
   }
 
   // ---- The picture ---------------------------------------------------------------------------
@@ -488,9 +488,10 @@ class Page {
     const run = told?.run;
     const ask = told === undefined ? this.ask : withOneRun(this.ask, told.variants);
     const text = command(ask, this.data.seed === "" ? run?.seed ?? "" : this.data.seed, this.scenarios.get(this.data.name));
+    const files = ask.files.map(([path]) => path).join(", ");
     this.showCopied(text, await copy(text), run === undefined
       ? "this command. The page cannot run its scenario, so the command does not repeat the run that you see"
-      : "this command: in a terminal, it repeats exactly this run");
+      : `this command: in a terminal, ${files === "" ? "" : `in the folder from which the scenario reads ${files}, `}it repeats exactly this run`);
   }
 
   // ---- Controls ------------------------------------------------------------------------------

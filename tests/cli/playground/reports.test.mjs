@@ -10,6 +10,7 @@ async function play(report, button) {
   await page.locator("body[data-trace-hash]").waitFor();
   await page.locator("#clock").filter({ hasNotText: /^0\.00 s$/ }).waitFor();
   const played = { hash: await traceHash(page), seed: await page.locator("#seed").inputValue(), time: parseFloat(await page.locator("#clock").textContent()) };
+  assert.ok(await page.locator("#variants").isHidden(), "a stored run offers no other variant");
   await page.close();
   return played;
 }
