@@ -32,10 +32,10 @@ broken=("$root/scenarios/quickstart.yaml" --set 'chaos={faults: 20}' --set 'expe
 sweep whole "${broken[@]}"
 grep -q '<testsuite .* failures="1"' "$work/whole.xml" || fail "whole: not one failure" "$work/whole.xml"
 cut_at whole part 35
+without_times() { sed 's/ time="[0-9.]*"//' "$work/$1.xml"; }
 for from in whole part; do
     go_on $from resumed "${broken[@]}"
-    sed -i 's/ time="[0-9.]*"//' "$work/whole.xml" "$work/resumed.xml"
-    cmp "$work/whole.xml" "$work/resumed.xml" || fail "resume: another JUnit after $from" "$work/resumed.xml"
+    cmp <(without_times whole) <(without_times resumed) || fail "resume: another JUnit after $from" "$work/resumed.xml"
     cmp "$work/whole.out" "$work/resumed.out" || fail "resume: another verdict after $from" "$work/resumed.out"
 done
 echo "going on forgets nothing"

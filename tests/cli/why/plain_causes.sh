@@ -71,5 +71,6 @@ ends_with 0,1 why return.yaml
 matches '^Cause +[^`]*`faults\.2`'
 
 # Without fixed settings, nothing searches for a fix, and the output says so.
-ends_with 0,1 why return.yaml --set 'draw={network.latency: [1ms, 2ms]}' --set 'faults=[{at: 5s, for: 10s, isolate: leader}]'
+echo '{extends: return.yaml, draw: {network.latency: [1ms, 2ms]}}' >drawn.yaml
+ends_with 0,1 why drawn.yaml --set 'faults=[{at: 5s, for: 10s, isolate: leader}]'
 matches '^Untried .*draw'
