@@ -164,8 +164,9 @@ static void book_wait(struct accountant *a, struct timer_wait whole, struct sim_
         wait.facts |= phase.facts;
         if (phase.free_since > a->period.min)
             wait.total = time.max - phase.free_since;
-        const struct wait_words words
-            = is_cut_short ? (struct wait_words){0} : wait_words_of(s, &wait);
+        struct wait_words words = {0};
+        if (!is_cut_short)
+            words = wait_words_of(s, &wait);
         const sim_ns end
             = phase.end - (sim_ns) (words.share_beyond * (double) (phase.end - time.min));
         book(a, piece_of_wait(s, &wait, words.text), (struct sim_range){time.min, end}, wait.node,

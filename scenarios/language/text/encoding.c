@@ -103,9 +103,11 @@ static bool mark_bad_bytes(struct arena *arena, struct source *file, const char 
     size_t size = 0;
     for (size_t i = 0; i < length; i++) {
         const bool is_bad = repaired[i] == '?' && original[i] != '?';
-        const size_t bytes = is_bad ? strlen(BAD_BYTE_MARK) : 1;
-        memcpy(marked + size, is_bad ? BAD_BYTE_MARK : repaired + i, bytes);
-        size += bytes;
+        if (is_bad)
+            for (const char *byte = BAD_BYTE_MARK; *byte != '\0'; byte++)
+                marked[size++] = *byte;
+        else
+            marked[size++] = repaired[i];
     }
     *file = (struct source){file->name, marked, size};
     return true;
