@@ -49,9 +49,9 @@ test("the row of each variant plays its own worst run, from shortly before the p
 
 test("a report with a grid and no choice plays the worst run of all", async () => {
   const path = scenario("duration: 60s\ncluster: {nodes: 3}\nalgorithm: raft\nfaults: [{at: 30s, for: 20s, isolate: leader}]\n");
-  shell(`cd "$WORK"; conclave sweep '${path}' --vary algorithm=raft,bully --vary failure_timeout=1s,2s,4s --seeds 1..3 --quiet --db grid.db
-    conclave report grid.db --playground -o grid.html`);
-  const report = await openReport(`${work}/grid.html`);
+  shell(`cd "$WORK"; conclave sweep '${path}' --vary algorithm=raft,bully --vary failure_timeout=1s,2s,4s --seeds 1..3 --quiet --db no-choice.db
+    conclave report no-choice.db --playground -o no-choice.html`);
+  const report = await openReport(`${work}/no-choice.html`);
   const { hash, seed } = await play(report, report.locator("header p").getByRole("button", { name: "Play the worst run" }));
   assert.equal(hash, hashOf(shell(`conclave run '${path}' --set algorithm=bully --set failure_timeout=1s --seed ${seed}`)));
   await close(report);
