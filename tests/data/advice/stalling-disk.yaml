@@ -1,4 +1,4 @@
-# A leader that keeps its leadership through these stalls cannot write. At a timeout of 1 s, each one is a failure.
+# A leader that keeps its leadership through these stalls cannot write.
 duration: 8m
 settle: 30s
 cluster: {nodes: 3}
@@ -6,4 +6,4 @@ system: etcd
 network: {latency: 1ms}
 disk: {sync: 2ms}
 workload: {interval: 500ms}
-faults: [{every: 70s..90s, for: 12s..20s, disk_stall: leader}]
+faults: [{every: 70s..90s, for: 10s..20s, disk_stall: leader}]
