@@ -29,11 +29,19 @@ sim_ns severity_line(const struct scenario *s)
     return sim_add(times_failure_timeout(s), STALL_GRACE);
 }
 
+/* Otherwise the short end of `for: 10s..60s` would call for a timeout that waits out all of it. */
+static bool is_range_of_failures(struct sim_range lengths, sim_ns line)
+{
+    return lengths.min >= STALL_GRACE && lengths.min + (lengths.max - lengths.min) / 2 >= line;
+}
+
 bool severity_is_failure(const struct scenario *s, const struct fault_spec *fault, sim_ns length)
 {
     const enum fault_nature nature = severity_nature(fault);
     if (nature != NATURE_ABSENCE)
         return nature == NATURE_FAILURE;
-    return length >= STALL_GRACE
-           && length >= severity_line(s); /* most stalls fail the first test */
+    if (length < STALL_GRACE)
+        return false;
+    const sim_ns line = severity_line(s);
+    return length >= line || is_range_of_failures(fault->lasting, line);
 }

@@ -24,7 +24,9 @@ enum fault_nature severity_nature(const struct fault_spec *fault);
 
 /* The shortest absence that is a failure: times_failure_timeout() and STALL_GRACE. */
 sim_ns severity_line(const struct scenario *s);
-/* Whether an occurrence of this drawn length is a failure. SIM_FOREVER: it has no end. */
+/* Whether an occurrence of this drawn length is a failure. SIM_FOREVER: it has no end. All of them
+ * are failures if the fault's range starts at STALL_GRACE or above, and its middle reaches the
+ * line. */
 bool severity_is_failure(const struct scenario *s, const struct fault_spec *fault, sim_ns length);
 
 #endif

@@ -66,6 +66,18 @@ Test(false_failovers, an_absence_is_a_failure_from_ten_seconds_above_the_timeout
         }
 }
 
+Test(false_failovers, a_range_from_ten_seconds_that_lies_mostly_beyond_the_line_is_a_failure)
+{
+    expect_none(RAFT, "{at: 10s, for: 10s..12.5s, isolate: leader}");
+    /* With a shorter start or a shorter end, the drawn length decides. */
+    static const char *const mixed[] = {"{at: 10s, for: 8s..15s, isolate: leader}",
+                                        "{at: 10s, for: 10s..11.5s, isolate: leader}"};
+    for (size_t i = 0; i < sizeof mixed / sizeof *mixed; i++) {
+        const struct counts c = count(RAFT, mixed[i]);
+        cr_expect(c.asked > 0 && c.asked < c.elections, "%s: %u", mixed[i], c.asked);
+    }
+}
+
 Test(false_failovers, the_drawn_length_counts_also_if_the_run_ends_first)
 {
     expect_none(RAFT, "{at: 55s, for: 1m, pause: leader}");
