@@ -84,7 +84,7 @@ static bool find(struct run_advice *a, const struct scenario *s, const struct go
     const bool is_server = origin != NULL && origin->is_server;
     if (is_scripted || is_server)
         return true;
-    a->is_drawn = scenario_draws(s) && !scenario_only_shuffles(s);
+    a->is_drawn = scenario_draws_settings(s);
     if (a->is_drawn)
         return true;
     a->budget = budget_of(s, 0);

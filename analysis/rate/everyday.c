@@ -20,9 +20,8 @@
 
 bool everyday_exists(const struct scenario *s)
 {
-    const bool draws = scenario_draws(s) && !scenario_only_shuffles(s);
     const bool is_scripted = s->step_count > 0 || s->campaigns == CAMPAIGNS_MANUAL;
-    return !draws && !is_scripted && !plugin_runs_program(s);
+    return !scenario_draws_settings(s) && !is_scripted && !plugin_runs_program(s);
 }
 
 /* ---- From faults to sources ------------------------------------------------------------------ */
