@@ -4,10 +4,7 @@
 #include "analysis/record/rate.h"
 #include "sim/faults/schedule/severity.h"
 
-/* Extra stalls are 2.25 to 3.75 timeouts apart, so that the cluster has recovered from each. */
-#define APART_QUARTERS_MIN 9
-#define APART_QUARTERS_MAX 15
-#define START_TIMEOUTS 10               /* before the first one */
+#define START_TIMEOUTS 10               /* before the first extra stall */
 #define EXTRA_OWNER (UINT32_C(1) << 31) /* gives a source other draws than its origin has */
 #define PROBE_DRAWS 100000u
 
@@ -106,9 +103,13 @@ static struct sieve sieve_of(const struct everyday *e, uint64_t seed, uint64_t d
                           .draws_max = draws_max};
 }
 
-static sim_ns apart(const struct everyday *e, int64_t quarters)
+/* The gap in which the cluster recovers from an extra stall. A stall of less than half a timeout
+ * hardly ever starts an election, so it needs no time for one. */
+static struct sim_range gap_after(const struct everyday *e, sim_ns length)
 {
-    return sim_times(e->timeout, quarters) / 4;
+    if (length < e->timeout / 2)
+        return (struct sim_range){e->timeout, sim_times(e->timeout, 2)};
+    return (struct sim_range){sim_times(e->timeout, 9) / 4, sim_times(e->timeout, 15) / 4};
 }
 
 bool sources_want_extra(const struct everyday *e)
@@ -119,7 +120,7 @@ bool sources_want_extra(const struct everyday *e)
     double seconds = 0; /* that a run needs for these stalls */
     uint32_t source;
     for (sim_ns length; (length = next_long_stall(&sieve, &source)) > 0;)
-        seconds += ((double) length + (double) apart(e, APART_QUARTERS_MAX)) / SECOND;
+        seconds += ((double) length + (double) gap_after(e, length).max) / SECOND;
     return seconds < PROBE_DRAWS / e->per_second;
 }
 
@@ -158,9 +159,8 @@ struct run_sources sources_extra(const struct everyday *e, sim_ns duration, uint
     while (at < duration && (length = next_long_stall(&sieve, &source)) > 0) {
         const struct recorded_stall stall = {at, length};
         ARRAY_APPEND(arena, drawn[source].all, drawn[source].count, stall);
-        const sim_ns gap = rng_between(&sieve.stream, apart(e, APART_QUARTERS_MIN),
-                                       apart(e, APART_QUARTERS_MAX));
-        at = sim_add(at, sim_add(length, gap));
+        const struct sim_range gap = gap_after(e, length);
+        at = sim_add(at, sim_add(length, rng_between(&sieve.stream, gap.min, gap.max)));
     }
     sources.duration = at;
     sources.extra_days = (double) sieve.draws / e->per_second / DAY_SECONDS;

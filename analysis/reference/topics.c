@@ -189,7 +189,7 @@ static const struct topic topics[] = {
      "     At most ten writes come in a timeout, unless datagrams get lost or a watchdog runs.\n"
      "  2. Half of the events go to plain runs of that scenario. These end after four days\n"
      "     without a false failover, unless causes other than stalls are likely (see 4).\n"
-     "  3. The other runs get extra stalls, about three timeouts apart. These are the long ones\n"
+     "  3. The other runs get extra stalls, one to four timeouts apart. These are the long ones\n"
      "     among all that the scenario draws in many days: above a quarter of the timeout, or 4 "
      "s.\n"
      "  4. The rate is the number of false failovers divided by these days, with the 95 % "

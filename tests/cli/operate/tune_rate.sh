@@ -7,7 +7,7 @@ raft='algorithm: raft, raft: {pre_vote: true, check_quorum: true}'
 rate="'\$.false_failovers_per_day.value'"
 
 # The shortest round timeout that passes wins, and the command of the example shows a false failover.
-tune "$raft, failure_timeout: 2s, hiccups: [{pause: all, every: exponential(1h), for: 1s..3.5s}]"
+tune "$raft, failure_timeout: 2s, hiccups: [{pause: all, every: exponential(1h), for: 1s..3.7s}]"
 holds "j ->> '\$.cures[0].settings' ->> '\$[0].value' = '5s'"
 holds "j ->> '\$.candidates[2].settings[0].value' = '4s' AND j -> '\$.candidates[2]' ->> $rate > 1.0 / 30"
 example=$(json 'candidates[0].false_failovers_per_day.repeat')
