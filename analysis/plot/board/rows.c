@@ -15,8 +15,10 @@
 #define NAME_WIDTH 15.0
 #define USUAL_WIDTH 44.0 /* the least one that a board chooses */
 #define FEW_ROWS 6u      /* so many get more room */
-#define BLOCK_GAP 0.7
-#define NEAR_LIMIT 0.5 /* of a limit; close rows have no room for a gap in its line */
+#define PITCH_MIN 1.12   /* of rows; the letters of two rows then just do not touch */
+#define CLOSE_AIR 0.3    /* between more than FEW_ROWS rows */
+#define BLOCK_GAP 0.45   /* of the pitch of close rows */
+#define NEAR_LIMIT 0.5   /* of a limit; close rows have no room for a gap in its line */
 
 struct column { /* of a panel */
     const struct board_panel *panel;
@@ -33,6 +35,7 @@ struct table_part { /* the panels that stand side by side */
     unsigned count;
     double headings, names; /* their widths, each with the gap after it */
     double pitch;           /* of the rows */
+    double block_gap;
 };
 
 /* ---- What a row shows ------------------------------------------------------------------------ */
@@ -250,10 +253,10 @@ static bool next_row(const struct table_part *t, struct row *row)
         next.at = board_index(b, next.facet, next.series, 0);
         next.begins_block = row->number == 0 || next.facet != row->facet;
         if (next.begins_block && row->number > 0)
-            next.block_top = next.top = block_bottom(t, row) + pen_space(t->sheet, BLOCK_GAP);
+            next.block_top = next.top = block_bottom(t, row) + t->block_gap;
         const double name = write_name(t, &t->measure, &next, 0);
         next.bottom
-            = next.top + fmax(t->pitch, name + pen_space(t->sheet, name > SHEET_LINE ? 0.5 : 0));
+            = next.top + fmax(t->pitch, name > SHEET_LINE ? name + pen_space(t->sheet, 0.5) : 0);
         *row = next;
         return true;
     }
@@ -272,7 +275,7 @@ static void write_names(const struct table_part *t, double top)
 {
     const struct sheet *s = t->sheet;
     for (struct row row = {0}; next_row(t, &row);) {
-        const double rule = top + row.top - BLOCK_GAP / 2;
+        const double rule = top + row.top - t->block_gap / 2;
         if (row.begins_block)
             (void) write_block_heading(t, s, row.facet,
                                        top + row.top + (t->pitch - SHEET_LINE) / 2);
@@ -457,8 +460,9 @@ static double write_part(const struct table_part *t, double top)
 double rows_write(const struct board *b, const struct sheet *s, double top, double stretch)
 {
     struct table_part t = part_of(b, s);
-    const double air = board_cell_count(b) <= FEW_ROWS ? 1.7 : 0.3;
-    t.pitch = SHEET_LINE + (s->cells ? 0 : stretch * air);
+    const double usual = SHEET_LINE + (board_cell_count(b) <= FEW_ROWS ? 1.7 : CLOSE_AIR);
+    t.pitch = s->cells ? SHEET_LINE : PITCH_MIN + stretch * (usual - PITCH_MIN);
+    t.block_gap = s->cells ? SHEET_LINE : BLOCK_GAP * fmin(t.pitch, SHEET_LINE + CLOSE_AIR);
     for (unsigned next = 0; next < b->panel_count;) {
         top += next > 0 ? pen_space(s, 1) : 0;
         next = fill_part(&t, next);

@@ -129,11 +129,15 @@ ends_with 0 plot names.db --y-label implementation --metric downtime.total -o he
 grep -q '>implementation<' heading.svg || fail "a word of the heading is broken"
 
 # ---- One column of a paper ----
+fits_column() { # NAME KIND
+    ends_with 0 plot "$1.db" --kind "$2" --size 8.5cm --title '' -o column.svg
+    omits warning
+    read -r width height < <(grep -o 'viewBox="[0-9 ]*"' column.svg | tr -dc '0-9 ' | cut -d' ' -f3,4 && echo)
+    ((height <= width)) || fail "the $2 of $1 is $width by $height"
+}
 for name in curves rows; do
-    for kind in overview distribution; do
-        ends_with 0 plot $name.db --kind $kind --size 8.5cm --title '' -o column.svg
-        omits warning
-        read -r width height < <(grep -o 'viewBox="[0-9 ]*"' column.svg | tr -dc '0-9 ' | cut -d' ' -f3,4 && echo)
-        ((height <= width)) || fail "the $kind of $name is $width by $height"
-    done
+    fits_column $name overview
+    fits_column $name distribution
 done
+ends_with 0,1 sweep "$root/scenarios/four-locks.yaml" --each-fault --runs 1 --db 24-rows.db
+fits_column 24-rows overview
