@@ -92,8 +92,6 @@ static enum exit_status run_scenarios(const struct cli *cli, struct regression_r
                                         .leaves_seeds_open = !has_seeds};
     request.files[SIDE_OLD] = request.paths[SIDE_OLD];
     request.files[SIDE_NEW] = request.paths[SIDE_NEW];
-    if (!cli_check_jobs(cli))
-        return EXIT_USAGE;
     return has_suite(cli) ? against_suite(&sweep, request, to) : against_file(&sweep, &request, to);
 }
 

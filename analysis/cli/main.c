@@ -103,7 +103,7 @@ static void note_misleading_metrics(const struct cli *cli)
 
 static enum exit_status run(struct cli *cli)
 {
-    enum exit_status status = cli_claim_files(cli);
+    enum exit_status status = cli_check_jobs(cli) ? cli_claim_files(cli) : EXIT_USAGE;
     if (status == EXIT_WELL)
         status = load_plugins(cli);
     if (status != EXIT_WELL)

@@ -64,8 +64,6 @@ static bool check_metrics(const struct run_request *request, struct failure *fai
 static enum exit_status run(struct cli *cli)
 {
     cli_expand_metrics(cli, true);
-    if (!cli_check_jobs(cli))
-        return EXIT_USAGE;
     const struct pool_options pool = cli_pool_options(cli);
     uint64_t id;
     const bool is_stored = names_stored_run(cli, &id);

@@ -27,8 +27,6 @@ static const struct cli_option option_each_fault
 static enum exit_status run(struct cli *cli)
 {
     cli_expand_metrics(cli, true);
-    if (!cli_check_jobs(cli))
-        return EXIT_USAGE;
     struct sweep_request request = {
         .plan = cli_plan_request(cli, cli_given(cli, &option_until) ? UNTIL_SEEDS : SEEDS),
         .files = {cli->arguments, cli->argument_count},

@@ -12,8 +12,6 @@ static enum exit_status run(struct cli *cli)
 {
     if (cli_text(cli, &option_condition) == NULL)
         return cli_fail(EXIT_USAGE, "missing condition; add for example --for 'split_brain > 0'");
-    if (!cli_check_jobs(cli))
-        return EXIT_USAGE;
     const struct plan_request plan = cli_plan_request(cli, SEEDS);
     const struct threshold_request request = {
         .load = plan.load,

@@ -35,7 +35,7 @@ static enum exit_status run(struct cli *cli)
     if (cli->argument_count == 0 && request.import.system == NULL)
         return cli_fail(EXIT_USAGE, "review needs a scenario, the configuration of a real system, "
                                     "or --system; see `conclave review --help`");
-    return cli_check_jobs(cli) && cli_check_nodes(cli) && cli_read_budget(cli, &request.budget)
+    return cli_check_nodes(cli) && cli_read_budget(cli, &request.budget)
                    && cli_read_tolerance(cli, &request.min_tolerance)
                ? review_cluster(&request)
                : EXIT_USAGE;

@@ -23,8 +23,7 @@ static enum exit_status run(struct cli *cli)
         return cli_fail(EXIT_USAGE, "unknown format `%s`; --format takes text or markdown", format);
     if (request.picture != NULL && plot_format_find(request.picture) == NULL)
         return cli_fail(EXIT_USAGE, "-o %s: use .svg, .png or .pdf for the plot", request.picture);
-    return cli_check_jobs(cli) && cli_read_budget(cli, &request.budget) ? survive_scenario(&request)
-                                                                        : EXIT_USAGE;
+    return cli_read_budget(cli, &request.budget) ? survive_scenario(&request) : EXIT_USAGE;
 }
 
 const struct command survive_command = {

@@ -47,8 +47,6 @@ static enum exit_status read_search(const struct cli *cli, struct tune_command_r
     if (prefer != NULL && metric == UINT32_MAX)
         return cli_fail(EXIT_USAGE, "--prefer: unknown metric `%s`; %s", prefer,
                         metric_hint(hint, prefer, strlen(prefer)));
-    if (!cli_check_jobs(cli))
-        return EXIT_USAGE;
     enum exit_status status = read_failures(cli, &r->failures);
     if (status != EXIT_WELL)
         return status;

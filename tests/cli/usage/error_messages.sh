@@ -27,6 +27,9 @@ expect 2 "use an array like 0-7, or give --shard I/N" env SLURM_ARRAY_TASK_ID=9 
 expect 2 'did you mean `elections`?' "$conclave" hunt $quick --for 'electoins > 3'
 expect 2 "--for:1:13" "$conclave" hunt $quick --for 'elections > '
 expect 2 "--jobs must be from 1 to 1024" "$conclave" sweep $quick --jobs 0 --db "$work/a.db"
+for command in why shrink hunt; do
+    expect 2 "--jobs must be from 1 to 1024" "$conclave" $command $quick --for 'elections > 1' --jobs 0
+done
 expect 2 "one command can make at most" "$conclave" sweep $quick --seeds 1..18446744073709551615 --vary network.loss=0%,1% --db "$work/a.db"
 expect 2 "--vary:1:14: \`2x\` has the wrong unit" "$conclave" sweep $quick --set network.loss=1% --vary network.loss=1%,2x --db "$work/a.db"
 expect 2 "--set:1:14: \`1x\` has the wrong unit" "$conclave" sweep $quick --set network.loss=1x --vary network.duplicate=1%,2% --db "$work/a.db"
