@@ -18,16 +18,22 @@ static bool can_be_in_leader_region(const struct scenario *s, node_id service)
     return false;
 }
 
+static bool some_group_has(const struct groups *g, enum selector_kind kind)
+{
+    for (const struct selector *group = g->listed; group < g->listed + g->count; group++)
+        for (uint32_t i = 0; i < group->count; i++)
+            if (group->items[i].kind == kind)
+                return true;
+    return false;
+}
+
 /* Takes the services that a `leader_region` can select out of `is_left`, and names them. */
 static const char *take_regional_services(const struct model *m, const struct groups *g,
                                           bool *is_left)
 {
     const struct scenario *s = m->s;
     bool *is_taken = arena_array(m->arena, s->nodes + s->services, sizeof *is_taken);
-    bool has_leader_region = false;
-    for (const struct selector *group = g->listed; group < g->listed + g->count; group++)
-        for (uint32_t i = 0; i < group->count; i++)
-            has_leader_region |= group->items[i].kind == SELECTOR_LEADER_REGION;
+    const bool has_leader_region = some_group_has(g, SELECTOR_LEADER_REGION);
     for (node_id id = s->nodes; has_leader_region && id < s->nodes + s->services; id++)
         if (can_be_in_leader_region(s, id)) {
             is_taken[id] = true;
@@ -144,6 +150,8 @@ static const char *listed_groups(const struct model *m, const struct groups *g, 
         is_left[id] = true;
     for (const struct selector *group = g->listed; group < g->listed + g->count; group++)
         take_group(m, group, is_left, drawn);
+    if (some_group_has(g, SELECTOR_LEADER) && some_group_has(g, SELECTOR_LEADER_REGION))
+        drawn[CLASS_MEMBER]--; /* both select the leader */
     const char *regional = take_regional_services(m, g, is_left);
     const struct selector *with_services = group_of_services(m, g, is_left, drawn);
     for (const struct selector *group = g->listed; group < g->listed + g->count; group++) {

@@ -13,6 +13,8 @@ enum group_claim group_claim_of(const struct selector_item *item)
     case SELECTOR_REGION:
     case SELECTOR_STORE:
         return CLAIM_NAME;
+    case SELECTOR_LEADER_REGION:
+        return CLAIM_LEADER_REGION;
     case SELECTOR_RANDOM:
     case SELECTOR_MAJORITY:
     case SELECTOR_MINORITY:
@@ -58,7 +60,7 @@ static void select_own(struct grouping *g, const struct selector *group, struct 
             misses_note_shortfall(w, schedule_why_nobody(w, group));
     }
     for (uint32_t i = 0; i < w->set_words; i++)
-        g->with_role.words[i] |= g->own[CLAIM_ROLE].words[i];
+        g->with_role.words[i] |= g->own[CLAIM_ROLE].words[i] | g->own[CLAIM_LEADER_REGION].words[i];
 }
 
 /* Returns the number of places for members that the current group has. */
@@ -143,7 +145,9 @@ void grouping_select(struct grouping *g, const struct selector *group, struct rn
              id = node_set_next(&g->own[claim], id + 1)) {
             if (node_set_has(set, id) && !g->has_place_for_all)
                 continue;
-            const node_id node = is_taken(g, id, claim) ? substitute_for(g, id) : id;
+            node_id node = id;
+            if (is_taken(g, id, claim))
+                node = claim == CLAIM_LEADER_REGION ? NODE_NONE : substitute_for(g, id);
             if (node == NODE_NONE)
                 continue;
             node_set_add(set, node);

@@ -4,14 +4,16 @@
  * role's group, and the lowest node that no group names takes its place, so the groups keep their
  * sizes. Without such a node, the place stays empty. Likewise, a name wins over `random`,
  * `majority`, `minority` and `all`; among equals, the earlier group wins. A node that one group
- * selects twice is replaced only if the groups have exactly one place for each member. */
+ * selects twice is replaced only if the groups have exactly one place for each member.
+ * `leader_region` yields to the other roles, and never takes a node of another region instead. */
 #ifndef CONCLAVE_SIM_GROUPS_H
 #define CONCLAVE_SIM_GROUPS_H
 
 #include "sim/cluster/select_list.h"
 #include "sim/scenario.h"
 
-enum group_claim { CLAIM_ROLE, CLAIM_NAME, CLAIM_ANY, CLAIM_COUNT }; /* strongest first */
+/* Strongest first. */
+enum group_claim { CLAIM_ROLE, CLAIM_LEADER_REGION, CLAIM_NAME, CLAIM_ANY, CLAIM_COUNT };
 
 enum group_claim group_claim_of(const struct selector_item *item);
 

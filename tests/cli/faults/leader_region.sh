@@ -13,6 +13,8 @@ is_like() {
 }
 is_like 'eu: [n1, n2, n3], us: [n4, n5]' 'crash: leader_region' us
 is_like 'eu: [n1, n5], us: [n2, n3, n4]' 'partition: [leader_region]' eu
+is_like 'eu: [n1, n2, n3], us: [n4, n5]' 'partition: [leader, leader_region]' n4
+is_like 'eu: [n1, n2, n3], us: [n4, n5]' 'partition: [leader_region, leader]' n4
 is_like 'eu: [n1, n2]' 'crash: leader_region' n5
 is_like 'leader_region: [n1, n2], us: [n3, n4, n5]' 'crash: leader_region' '[n1, n2]'
 

@@ -13,6 +13,7 @@ zones='regions={a: [n1, store], b: [n2, store], c: [n3, store]}'
 describes "$zones" '[leader_region]' "region | the rest; the store nodes s1 s2 s3: with the leader if in its region"
 describes 'regions={a: [n1, n2], b: [n3], c: store}' '[leader_region]' 'the rest with the store nodes s1 s2 s3'
 describes "$zones" '[leader]' 'the leader | the rest with the store nodes s1 s2 s3'
+describes 'regions={a: [n1, n2], b: [n3], c: store}' '[leader, leader_region]' "region | the rest with the store nodes"
 describes "$zones" halves 'a random half with the store | the rest'
 for shape in halves majority; do
     describes 'machines={m: [n1, s1]}' $shape 'with the store nodes s2 s3 | the rest; the store node s1 with the member on its machine'
