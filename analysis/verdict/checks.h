@@ -87,7 +87,12 @@ struct checks checks_of_variant(struct arena *arena, const struct checks *all, u
 struct ledger *ledgers_read(struct database *database, const struct run_groups *groups,
                             const struct contenders *contenders, struct arena *arena,
                             struct failure *failure);
-/* Judges the groups of a database. False with *failure. */
+/* Judges the contenders of a database, whose ledgers and objectives have been read. */
+struct checks checks_judge_stored(struct arena *arena, const struct contenders *contenders,
+                                  const struct ledger *ledgers,
+                                  const struct objective_verdicts *objectives,
+                                  struct check_rules rules);
+/* Reads them first. False with *failure. */
 bool checks_read(struct database *database, const struct run_groups *groups,
                  const struct contenders *contenders, struct check_rules rules, struct arena *arena,
                  struct checks *checks, struct failure *failure);

@@ -69,6 +69,15 @@ struct ledger *ledgers_read(struct database *database, const struct run_groups *
     return good ? ledgers : NULL;
 }
 
+struct checks checks_judge_stored(struct arena *arena, const struct contenders *contenders,
+                                  const struct ledger *ledgers,
+                                  const struct objective_verdicts *objectives,
+                                  struct check_rules rules)
+{
+    rules.lacks_variants |= contenders_lack_variants(contenders);
+    return checks_judge(arena, ledgers, objectives, (uint32_t) contenders->count, rules);
+}
+
 bool checks_read(struct database *database, const struct run_groups *groups,
                  const struct contenders *contenders, struct check_rules rules, struct arena *arena,
                  struct checks *checks, struct failure *failure)
@@ -76,7 +85,7 @@ bool checks_read(struct database *database, const struct run_groups *groups,
     const struct objective_verdicts *objectives = objectives_read(database, groups, arena, failure);
     const struct ledger *ledgers
         = objectives != NULL ? ledgers_read(database, groups, contenders, arena, failure) : NULL;
-    rules.lacks_variants |= contenders_lack_variants(contenders);
-    *checks = checks_judge(arena, ledgers, objectives, ledgers != NULL ? groups->count : 0, rules);
+    *checks = ledgers != NULL ? checks_judge_stored(arena, contenders, ledgers, objectives, rules)
+                              : (struct checks){0};
     return ledgers != NULL;
 }

@@ -513,9 +513,8 @@ bool regression_read(struct regression *r, const struct regression_request *requ
 struct checks regression_checks(const struct regression *r, struct check_rules rules,
                                 struct arena *arena)
 {
-    rules.lacks_variants |= contenders_lack_variants(&r->contenders[SIDE_NEW]);
-    return checks_judge(arena, r->ledgers[SIDE_NEW], r->objectives[SIDE_NEW], r->variant_count,
-                        rules);
+    return checks_judge_stored(arena, &r->contenders[SIDE_NEW], r->ledgers[SIDE_NEW],
+                               r->objectives[SIDE_NEW], rules);
 }
 
 bool regression_is_undecided(const struct regression *r)
