@@ -107,7 +107,8 @@ static bool add_same_paths(struct search *s)
     return has_all;
 }
 
-/* A test can have come from anywhere in the repository. */
+/* A test can have come from anywhere in the repository. But an example that is adapted to become a
+ * test is a new test. Without an old suite, nothing tells the two apart. */
 static void add_deleted(struct search *s)
 {
     struct old_files *files = &s->suite->files;
@@ -118,8 +119,12 @@ static void add_deleted(struct search *s)
         if (file_name_is_yaml(deleted.all[i]))
             ARRAY_APPEND(s->arena, yaml.all, yaml.count, deleted.all[i]);
     copy_fetch_all(&files->copy, yaml);
+    struct partner_files *old = &s->sides[SIDE_OLD];
+    const size_t first = old->count;
     for (size_t i = 0; i < yaml.count; i++)
         add_old(s, arena_format(s->arena, "%s/%s", files->copy.top, yaml.all[i]), NULL);
+    for (size_t i = first; i < old->count; i++)
+        old->all[i].is_outsider = s->old_test_count > 0;
 }
 
 /* Returns whether any test has an old version. */

@@ -4,18 +4,15 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
+#include "analysis/base/text.h"
 #include "analysis/run/seeds.h"
+#include "analysis/search/against/fault_keys.h"
+#include "analysis/search/against/partners.h"
 #include "analysis/variants/conditions.h"
 #include "scenarios/language/read/variants.h"
 #include "scenarios/language/systems/system.h"
 
 #define LOST "cannot compare it with its old version"
-
-/* What happens to the cluster, and for how long. `hiccups`, like the network, describe its
- * machines, so a change of them can be a regression. */
-static const char *const keys_of_faults[]
-    = {"faults", "chaos", "steps", "heal", "settle", "duration"};
-#define FAULT_KEY_COUNT (sizeof keys_of_faults / sizeof *keys_of_faults)
 
 struct examination {
     struct suite_outcomes *suite;
@@ -23,41 +20,37 @@ struct examination {
     struct test_outcome *outcome;
     const struct plan *new;
     struct loaded old;
+    struct partner_variants variants[SIDE_COUNT];
     struct diagnostics wrong;
 };
 
 /* Of one variant. */
 struct differences {
-    bool is_valid;      /* the old one; otherwise the rest is false */
-    unsigned in_faults; /* a bit for each of keys_of_faults */
+    bool is_valid;           /* the old one; otherwise the rest is zero */
+    const char **fault_keys; /* that differ, each once */
+    unsigned fault_key_count;
     bool in_settings, in_goals;
     bool has_lost_faults;
 };
 
 /* ---- One variant ----------------------------------------------------------------------------- */
 
-/* 0 for any other key. */
-static unsigned bit_of_faults(const char *key)
+static void add_fault_key(struct arena *arena, struct differences *d, const char *name)
 {
-    key += key_lies_in(key, "draw.*") ? strlen("draw.") : 0;
-    for (size_t i = 0; i < FAULT_KEY_COUNT; i++)
-        if (key_lies_in(key, keys_of_faults[i]))
-            return 1u << i;
-    return 0;
+    for (unsigned i = 0; i < d->fault_key_count; i++)
+        if (strcmp(d->fault_keys[i], name) == 0)
+            return;
+    ARRAY_APPEND(arena, d->fault_keys, d->fault_key_count, name);
 }
 
-static const char *variant_name(const struct plan *plan, unsigned variant)
-{
-    return *plan->names[variant] != '\0' ? plan->names[variant] : NULL;
-}
-
-static struct differences differences_of(struct examination *x, const struct load_request *load,
-                                         unsigned variant, struct diagnostics *wrong)
+static struct differences differences_of(struct examination *x, const struct pair_variant *variant,
+                                         const struct scenario *new, struct diagnostics *wrong)
 {
     enum exit_status status;
-    const struct scenario *new = x->new->scenarios[variant];
+    struct load_request load = x->pair->sides[SIDE_OLD].request.plan.load;
+    load.set = variant->set;
     struct scenario *old
-        = load_scenario_into(load, &x->old, variant_name(x->new, variant), NULL, 0, wrong, &status);
+        = load_scenario_into(&load, &x->old, variant->names[SIDE_OLD], NULL, 0, wrong, &status);
     if (old == NULL)
         return (struct differences){.is_valid = false};
     struct differences d = {
@@ -70,8 +63,10 @@ static struct differences differences_of(struct examination *x, const struct loa
     regression_list_changes(&x->pair->arena, old, new, &v);
     for (unsigned i = 0; i < v.change_count; i++) {
         const char *key = v.changes[i].key;
-        if (bit_of_faults(key) != 0)
-            d.in_faults |= bit_of_faults(key);
+        const struct fault_key *fault
+            = fault_key_of(key + (key_lies_in(key, "draw.*") ? strlen("draw.") : 0));
+        if (fault != NULL)
+            add_fault_key(&x->pair->arena, &d, fault->name);
         else if (key_lies_in(key, "expect") || key_lies_in(key, "objectives"))
             d.in_goals = true;
         else
@@ -86,23 +81,20 @@ static enum old_version version_of(struct differences d)
 {
     if (!d.is_valid)
         return OLD_INVALID;
-    if (d.in_faults != 0 && !d.in_settings && !d.has_lost_faults)
+    if (d.fault_key_count > 0 && !d.in_settings && !d.has_lost_faults)
         return OLD_OTHER_FAULTS;
-    return d.in_faults != 0 || d.in_settings || d.in_goals ? OLD_DIFFERS : OLD_UNCHANGED;
+    return d.fault_key_count > 0 || d.in_settings || d.in_goals ? OLD_DIFFERS : OLD_UNCHANGED;
 }
 
 /* ---- New faults with new settings ------------------------------------------------------------ */
 
-/* KEY=VALUE for each key with such a bit, as --set takes them. */
+/* KEY=VALUE for each key of faults that differs, as --set takes them. */
 static struct text_list faults_of(struct arena *arena, const struct scenario *scenario,
-                                  unsigned keys)
+                                  struct differences d)
 {
-    unsigned count = 0;
-    const char **texts = arena_array(arena, FAULT_KEY_COUNT + 1, sizeof *texts);
-    for (size_t i = 0; i < FAULT_KEY_COUNT; i++) {
-        if ((keys & 1u << i) == 0)
-            continue;
-        const char *key = keys_of_faults[i];
+    const char **texts = arena_array(arena, d.fault_key_count + 1, sizeof *texts);
+    for (unsigned i = 0; i < d.fault_key_count; i++) {
+        const char *key = d.fault_keys[i];
         const struct yaml *value = yaml_find(scenario_written_tree(scenario), key, NULL);
         struct builder text;
         FILE *out = builder_open(&text, arena);
@@ -111,49 +103,112 @@ static struct text_list faults_of(struct arena *arena, const struct scenario *sc
             yaml_write(out, value);
         else
             fputs("null", out);
-        texts[count++] = builder_close(&text);
+        texts[i] = builder_close(&text);
     }
-    return (struct text_list){texts, count};
+    return (struct text_list){texts, d.fault_key_count};
 }
 
-/* Only the settings are compared, so the old ones get the new faults, if these fit all variants.
- * They do not if they name a new node, for example. Then each side keeps its own. */
-static void share_faults(struct examination *x, unsigned keys, const unsigned *variants,
-                         unsigned count)
+/* Only the settings are compared, so the old ones get the new faults, if these fit. They do not if
+ * they name a new node, for example. Then each side keeps its own. */
+static void share_faults(struct examination *x, struct pair_variant *variant,
+                         const struct scenario *new, struct differences d)
 {
-    struct load_request *wanted = &x->pair->sides[SIDE_OLD].request.plan.load, load = *wanted;
     struct diagnostics ignored = {0};
-    bool fits = true;
-    load.set = faults_of(&x->pair->arena, x->new->scenarios[variants[0]], keys);
-    for (unsigned i = 0; fits && i < count; i++) {
-        const struct differences d = differences_of(x, &load, variants[i], &ignored);
-        fits = d.is_valid && d.in_faults == 0;
-    }
+    variant->set = faults_of(&x->pair->arena, new, d);
+    const struct differences rest = differences_of(x, variant, new, &ignored);
     diagnostics_clear(&ignored);
-    x->outcome->has_new_faults = fits;
-    if (fits)
-        *wanted = load;
+    if (rest.is_valid && rest.fault_key_count == 0)
+        x->outcome->has_new_faults = true;
+    else
+        variant->set = (struct text_list){0};
 }
 
 /* ---- All variants ---------------------------------------------------------------------------- */
 
-static bool has_variant(const struct document *document, const char *name)
+/* The base counts as a variant, if it can run. The names outlive the document. */
+static struct partner_variants variants_of(struct pair *pair, enum regression_side side,
+                                           const struct loaded *loaded)
 {
-    for (unsigned i = 0; i < document_variant_count(document); i++)
-        if (strcmp(document_variant_name(document, i), name) == 0)
-            return true;
-    return false;
+    const struct load_request *load = &pair->sides[side].request.plan.load;
+    struct diagnostics ignored = {0};
+    const struct document *whole = load_with_bases(load, loaded, NULL, 0, &ignored);
+    diagnostics_clear(&ignored);
+    struct partner_variants v = {.document = whole != NULL ? whole : loaded->document};
+    const unsigned count = document_variant_count(loaded->document);
+    v.all = arena_array(&pair->arena, (size_t) count + 1, sizeof *v.all);
+    v.count = seeds_need_variant(load, loaded) ? 0 : 1;
+    for (unsigned i = 0; i < count; i++)
+        v.all[v.count++].name
+            = arena_format(&pair->arena, "%s", document_variant_name(loaded->document, i));
+    return v;
 }
 
-static void note_removed_variants(const struct examination *x)
+/* The old version of a variant of the new plan; or NULL. */
+static const struct partner_variant *partner_of(const struct examination *x, unsigned variant)
+{
+    const struct partner_variants *new = &x->variants[SIDE_NEW];
+    for (const struct partner_variant *v = new->all; v < new->all + new->count; v++)
+        if (strcmp(v->name != NULL ? v->name : "", x->new->names[variant]) == 0)
+            return v->partner;
+    return NULL;
+}
+
+static const char *label_of(const struct examination *x, const char *variant)
+{
+    const char *test = x->outcome->versions.name;
+    return variant != NULL ? arena_format(x->suite->arena, "%s [%s]", test, variant) : test;
+}
+
+/* "`a`, `b`"; NULL if all variants of that side have partners. */
+static const char *list_unmatched(const struct examination *x, enum regression_side side)
+{
+    const struct partner_variants *own = &x->variants[side];
+    struct builder text;
+    FILE *out = builder_open(&text, &x->pair->arena);
+    unsigned count = 0;
+    for (const struct partner_variant *v = own->all; v < own->all + own->count; v++) {
+        if (v->partner != NULL)
+            continue;
+        fputs(count++ > 0 ? ", " : "", out);
+        if (v->name != NULL) {
+            text_distrust(v->name);
+            fprintf(out, "`%s`", v->name);
+        } else {
+            fputs("the file's own settings", out);
+        }
+    }
+    const char *list = builder_close(&text);
+    return count > 0 ? list : NULL;
+}
+
+/* An error if a variant that is to run may be a renamed one; or NULL. */
+static const char *find_ambiguity(const struct examination *x)
+{
+    const char *removed = list_unmatched(x, SIDE_OLD);
+    for (unsigned v = 0; removed != NULL && v < x->new->variant_count; v++)
+        if (partner_of(x, v) == NULL)
+            return arena_format(x->suite->arena,
+                                LOST ": it is unclear which variant was renamed (removed: %s; "
+                                     "added: %s); keep the old names, or add the new variants in a "
+                                     "later change",
+                                removed, list_unmatched(x, SIDE_NEW));
+    return NULL;
+}
+
+static void note_old_variants(const struct examination *x)
 {
     struct arena *arena = x->suite->arena;
     struct earlier_suite *earlier = &x->suite->earlier;
-    for (unsigned i = 0; i < document_variant_count(x->old.document); i++) {
-        const char *name = document_variant_name(x->old.document, i);
-        if (!has_variant(x->pair->sides[SIDE_NEW].loaded.document, name))
-            ARRAY_APPEND(arena, earlier->removed, earlier->removed_count,
-                         arena_format(arena, "%s [%s]", x->outcome->versions.name, name));
+    struct test_outcome *outcome = x->outcome;
+    const struct partner_variants *old = &x->variants[SIDE_OLD];
+    for (const struct partner_variant *v = old->all; v < old->all + old->count; v++) {
+        const char *before = label_of(x, v->name);
+        const char *now = v->partner != NULL ? label_of(x, v->partner->name) : NULL;
+        if (now == NULL && v->name != NULL)
+            ARRAY_APPEND(arena, earlier->removed, earlier->removed_count, before);
+        if (now != NULL && strcmp(now, before) != 0)
+            ARRAY_APPEND(arena, outcome->renamed_variants, outcome->renamed_variant_count,
+                         arena_format(arena, "%s was %s", now, before));
     }
 }
 
@@ -161,32 +216,38 @@ static void note_removed_variants(const struct examination *x)
  * of one excuses no other. */
 static enum old_version select_variants(struct examination *x)
 {
-    struct arena *arena = &x->pair->arena;
-    struct plan_request *wanted = &x->pair->sides[SIDE_OLD].request.plan;
-    const char **names = arena_array(arena, x->new->variant_count + 1, sizeof *names);
-    unsigned *variants = arena_array(arena, x->new->variant_count + 1, sizeof *variants), count = 0;
+    struct pair *p = x->pair;
     enum old_version version = OLD_MISSING;
-    unsigned changed_keys = 0;
-    bool has_lost_faults = false;
     for (unsigned v = 0; v < x->new->variant_count; v++) {
-        const char *name = variant_name(x->new, v);
-        if (name != NULL ? !has_variant(x->old.document, name)
-                         : seeds_need_variant(&wanted->load, &x->old))
+        const struct partner_variant *old = partner_of(x, v);
+        if (old == NULL)
             continue;
-        const struct differences d = differences_of(x, &wanted->load, v, &x->wrong);
+        struct pair_variant variant
+            = {.names = {[SIDE_OLD] = old->name, [SIDE_NEW] = old->partner->name}};
+        const struct differences d = differences_of(x, &variant, x->new->scenarios[v], &x->wrong);
         const enum old_version own = version_of(d);
         version = own < version ? own : version;
         if (own != OLD_DIFFERS && own != OLD_UNCHANGED)
             continue;
-        changed_keys |= d.in_faults;
-        has_lost_faults |= d.has_lost_faults;
-        names[count] = name;
-        variants[count++] = v;
+        if (d.fault_key_count > 0 && !d.has_lost_faults)
+            share_faults(x, &variant, x->new->scenarios[v], d);
+        ARRAY_APPEND(&p->arena, p->old_variants, p->old_variant_count, variant);
     }
-    wanted->variants = (struct text_list){names, count};
-    if (changed_keys != 0 && !has_lost_faults)
-        share_faults(x, changed_keys, variants, count);
-    return version == OLD_UNCHANGED && count < x->new->variant_count ? OLD_DIFFERS : version;
+    const bool has_all = p->old_variant_count == x->new->variant_count;
+    return version == OLD_UNCHANGED && !has_all ? OLD_DIFFERS : version;
+}
+
+/* Returns the error of find_ambiguity(). */
+static const char *examine_variants(struct examination *x)
+{
+    x->variants[SIDE_OLD] = variants_of(x->pair, SIDE_OLD, &x->old);
+    x->variants[SIDE_NEW] = variants_of(x->pair, SIDE_NEW, &x->pair->sides[SIDE_NEW].loaded);
+    partners_match_variants(x->variants[SIDE_OLD], x->variants[SIDE_NEW]);
+    const char *ambiguity = find_ambiguity(x);
+    if (ambiguity == NULL)
+        note_old_variants(x);
+    x->outcome->old = select_variants(x);
+    return ambiguity;
 }
 
 /* ---- Errors ---------------------------------------------------------------------------------- */
@@ -229,10 +290,9 @@ const char *old_version_examine(struct suite_outcomes *suite, struct pair *pair,
     struct examination x = {suite, pair, outcome, .new = &pair->sides[SIDE_NEW].plan};
     old_files_forget_misses(&suite->earlier.files);
     outcome->old = OLD_INVALID;
-    if (load_document_into(versions->files[SIDE_OLD], &x.old, &x.wrong) == EXIT_WELL) {
-        note_removed_variants(&x);
-        outcome->old = select_variants(&x);
-    }
+    const bool is_open
+        = load_document_into(versions->files[SIDE_OLD], &x.old, &x.wrong) == EXIT_WELL;
+    const char *ambiguity = is_open ? examine_variants(&x) : NULL;
     const bool is_invalid = outcome->old == OLD_INVALID || x.wrong.count > 0;
     if (!is_invalid) /* share_faults() can miss a file that only the new faults read */
         old_files_forget_misses(&suite->earlier.files);
@@ -241,5 +301,5 @@ const char *old_version_examine(struct suite_outcomes *suite, struct pair *pair,
         outcome->old_error = first_error(&x);
     diagnostics_clear(&x.wrong);
     load_free(&x.old);
-    return missing;
+    return missing != NULL ? missing : ambiguity;
 }

@@ -203,6 +203,9 @@ static void add_notes(struct check_list *list, const struct test_outcome *t)
     if (before != NULL)
         check_list_add_text(list, MARK_NOTE,
                             arena_format(list->arena, "Renamed: %s was %s", name, before));
+    for (size_t i = 0; i < t->renamed_variant_count; i++)
+        check_list_add_text(list, MARK_NOTE,
+                            arena_format(list->arena, "Renamed: %s", t->renamed_variants[i]));
     if (t->has_new_faults)
         check_list_add_text(
             list, MARK_NOTE,

@@ -65,14 +65,37 @@ static void select_base_and_variants(struct arena *arena, struct pair_side *own)
     request->variants = (struct text_list){names, count + 1};
 }
 
+static enum exit_status plan_old_variants(struct pair *p)
+{
+    struct pair_side *old = &p->sides[SIDE_OLD];
+    struct plan *plan = &old->plan;
+    struct plan_request request = old->request.plan;
+    *plan = (struct plan){.seed_first = request.seed_first, .seed_count = request.seed_count};
+    enum exit_status status = plan_choose_shard(&request, plan);
+    for (size_t i = 0; status == EXIT_WELL && i < p->old_variant_count; i++) {
+        const char *const *names = p->old_variants[i].names;
+        request.variants = (struct text_list){&names[SIDE_OLD], 1};
+        request.load.set = p->old_variants[i].set;
+        status = plan_add_file(&request, &old->loaded, plan);
+        if (status == EXIT_WELL)
+            plan->scenarios[i]->variant = plan->names[i]
+                = arena_format(&plan->arena, "%s", names[SIDE_NEW] != NULL ? names[SIDE_NEW] : "");
+    }
+    if (status != EXIT_WELL)
+        plan_free(plan);
+    return status;
+}
+
 enum exit_status pair_load(struct pair *p, enum regression_side side)
 {
     struct pair_side *own = &p->sides[side];
     enum exit_status status = load_document(own->request.plan.load.path, &own->loaded);
-    if (status == EXIT_WELL && p->tests_base)
+    if (status == EXIT_WELL && side == SIDE_NEW && p->tests_base)
         select_base_and_variants(&p->arena, own);
     if (status == EXIT_WELL)
-        status = plan_make(&own->request.plan, &own->loaded, &own->plan);
+        status = side == SIDE_OLD && p->old_variant_count > 0
+                     ? plan_old_variants(p)
+                     : plan_make(&own->request.plan, &own->loaded, &own->plan);
     own->has_plan = status == EXIT_WELL;
     return status;
 }

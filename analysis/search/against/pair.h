@@ -21,11 +21,19 @@ struct pair_side {
     bool has_plan, has_sweep;
 };
 
+/* An old variant, which runs under the name of its new version. NULL names the base. */
+struct pair_variant {
+    const char *names[SIDE_COUNT];
+    struct text_list set; /* for the old one, as with --set */
+};
+
 /* It must not move while it is open. */
 struct pair {
     struct regression_request request;
     struct regression regression; /* after pair_run() with both sides: of all their runs */
     struct pair_side sides[SIDE_COUNT];
+    struct pair_variant *old_variants; /* none: as the request of that side says */
+    size_t old_variant_count;
     uint64_t own_runs; /* the test's `runs`, for rare failures; 0: as with --runs auto */
     bool tests_base;   /* beside its variants, as `run` does */
     unsigned warnings; /* about the new file, with --strict */

@@ -8,8 +8,8 @@
 #include "analysis/runner/bases.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/not_scenario.h"
+#include "analysis/search/against/fault_keys.h"
 #include "analysis/variants/conditions.h"
-#include "scenarios/language/read/merge.h"
 #include "scenarios/language/read/variants.h"
 
 /* Sums of setting_hash(); 0 if there is no such key. */
@@ -18,16 +18,20 @@ struct digests {
     uint64_t fault_keys; /* without their values */
 };
 
+struct hashes {
+    struct arena *arena;
+    uint64_t *all;
+    size_t count;
+};
+
 /* What is compared of a file. */
 struct profile {
     struct partner_file *file;
-    struct arena *arena;
     bool is_scenario;
     struct digests own;   /* also known if a base cannot be read */
     struct digests whole; /* with its bases */
     struct bases bases;   /* only their `identity` */
-    uint64_t *settings;   /* a hash for each */
-    size_t setting_count;
+    struct hashes settings;
 };
 
 /* From the weakest to the strongest. */
@@ -59,45 +63,51 @@ bool partners_can_read(const char *path)
 
 static void add_to_digests(void *context, const char *key, const char *value)
 {
-    static const char *const faults[] = {"faults", ADD_FAULTS_KEY, "chaos", "steps"};
     struct digests *digests = context;
-    digests->all += setting_hash(key, value);
-    for (size_t i = 0; i < sizeof faults / sizeof *faults; i++)
-        if (key_lies_in(key, faults[i])) {
-            digests->faults += setting_hash(key, value);
-            digests->fault_keys += setting_hash(key, "");
-        }
+    const struct fault_key *fault = fault_key_of(key);
+    /* A test that has moved reaches its bases by another path. */
+    const char *file_name = key_lies_in(key, "extends") ? strrchr(value, '/') : NULL;
+    digests->all += setting_hash(key, file_name != NULL ? file_name + 1 : value);
+    if (fault != NULL && fault->injects) {
+        digests->faults += setting_hash(key, value);
+        digests->fault_keys += setting_hash(key, "");
+    }
     if (key_lies_in(key, "hiccups"))
         digests->hiccups += setting_hash(key, value);
 }
 
 static void add_setting(void *context, const char *key, const char *value)
 {
-    struct profile *p = context;
-    ARRAY_APPEND(p->arena, p->settings, p->setting_count, setting_hash(key, value));
+    struct hashes *h = context;
+    ARRAY_APPEND(h->arena, h->all, h->count, setting_hash(key, value));
 }
 
-static void read_document(struct profile *p, const struct document *document)
+/* Also visits the goals and the duration, which are no settings of the cluster. */
+static void visit_all(const struct yaml *tree, setting_visitor *visitor, void *context)
 {
     static const char *const unvisited[] = {"expect", "objectives", "variants", "duration"};
-    const struct yaml *tree = document_tree(document);
-    settings_visit(tree, add_to_digests, &p->whole);
-    settings_visit(tree, add_setting, p);
+    settings_visit(tree, visitor, context);
     for (size_t i = 0; i < sizeof unvisited / sizeof *unvisited; i++) {
         const struct yaml *part = yaml_find(tree, unvisited[i], NULL);
         if (part != NULL)
-            settings_visit(part, add_setting, p);
+            settings_visit(part, visitor, context);
     }
+}
+
+static void read_document(struct arena *arena, struct profile *p, const struct document *document)
+{
+    settings_visit(document_tree(document), add_to_digests, &p->whole);
+    visit_all(document_tree(document), add_setting, &p->settings);
     const struct bases bases = document_bases(document);
     for (uint32_t i = 0; i < bases.count; i++) {
-        const struct base base = {.identity = arena_format(p->arena, "%s", bases.all[i].identity)};
-        ARRAY_APPEND(p->arena, p->bases.all, p->bases.count, base);
+        const struct base base = {.identity = arena_format(arena, "%s", bases.all[i].identity)};
+        ARRAY_APPEND(arena, p->bases.all, p->bases.count, base);
     }
 }
 
 static struct profile profile_of(struct arena *arena, struct partner_file *file)
 {
-    struct profile p = {file, .arena = arena};
+    struct profile p = {file, .settings.arena = arena};
     struct diagnostics wrong = {0};
     struct loaded loaded = {0};
     p.is_scenario = partners_can_read(file->path)
@@ -107,7 +117,7 @@ static struct profile profile_of(struct arena *arena, struct partner_file *file)
         const struct document *whole
             = load_with_bases(&(struct load_request){0}, &loaded, NULL, 0, &wrong);
         settings_visit(document_tree(loaded.document), add_to_digests, &p.own);
-        read_document(&p, whole != NULL ? whole : loaded.document);
+        read_document(arena, &p, whole != NULL ? whole : loaded.document);
     }
     diagnostics_clear(&wrong);
     load_free(&loaded);
@@ -133,18 +143,21 @@ static size_t count_shared_names(const char *a, const char *b)
     return count + end_names;
 }
 
-static size_t distance_of(const struct profile *old, const struct profile *new)
+static size_t count_shared(struct hashes old, struct hashes new)
 {
     size_t shared = 0;
-    for (size_t i = 0; i < old->setting_count; i++) {
+    for (size_t i = 0; i < old.count; i++) {
         size_t k = 0;
-        while (k < new->setting_count && new->settings[k] != old->settings[i])
+        while (k < new.count && new.all[k] != old.all[i])
             k++;
-        shared += k < new->setting_count;
+        shared += k < new.count;
     }
-    const size_t most
-        = old->setting_count > new->setting_count ? old->setting_count : new->setting_count;
-    return most - shared;
+    return shared;
+}
+
+static size_t distance_of(struct hashes old, struct hashes new)
+{
+    return (old.count > new.count ? old.count : new.count) - count_shared(old, new);
 }
 
 static bool have_same_faults(struct digests old, struct digests new)
@@ -159,11 +172,15 @@ static enum likeness likeness_of(const struct profile *old, const struct profile
         = have_same_faults(old->own, new->own) || have_same_faults(old->whole, new->whole);
     if (has_path)
         return has_same_faults ? LIKE_FAULTS_AND_PATH : LIKE_PATH;
+    const bool has_same_content = old->own.all == new->own.all;
+    const bool has_file_name = count_shared_names(old->file->path, new->file->path) > 0;
+    if (old->file->is_outsider && !has_same_content && !has_file_name)
+        return LIKE_NOTHING;
     if (has_same_faults)
-        return old->own.all == new->own.all ? LIKE_CONTENT : LIKE_FAULTS;
+        return has_same_content ? LIKE_CONTENT : LIKE_FAULTS;
     if (!old->is_scenario || !new->is_scenario)
         return LIKE_NOTHING;
-    if (count_shared_names(old->file->path, new->file->path) > 0)
+    if (has_file_name)
         return LIKE_FILE_NAME;
     const bool has_faults = old->whole.faults != 0 || new->whole.faults != 0;
     if (has_faults)
@@ -223,13 +240,132 @@ void partners_match(struct partner_files old, struct partner_files new)
                 || (likeness <= LIKE_FAULT_KINDS && is_base(o, before, old.count)))
                 continue;
             const size_t shared_names = count_shared_names(o->file->path, n->file->path);
+            const size_t distance = distance_of(o->settings, n->settings);
             ARRAY_APPEND(NULL, matches, count,
-                         (struct match){o, n, likeness, shared_names, distance_of(o, n)});
+                         (struct match){o, n, likeness, shared_names, distance});
         }
     if (count > 0)
         qsort(matches, count, sizeof *matches, best_first);
     for (size_t i = 0; i < count; i++)
         join(matches[i].old->file, matches[i].new->file, matches[i].likeness);
     free(matches);
+    arena_free(&arena);
+}
+
+/* ---- Variants -------------------------------------------------------------------------------- */
+
+/* A variant whose name only one side has. */
+struct leftover {
+    struct partner_variant *variant;
+    struct hashes settings; /* that it sets itself, with and without their values */
+};
+
+struct leftovers {
+    struct leftover *all;
+    size_t count;
+};
+
+static void add_key_and_setting(void *context, const char *key, const char *value)
+{
+    add_setting(context, key, "");
+    add_setting(context, key, value);
+}
+
+/* NULL for a variant that sets nothing. */
+static const struct yaml *settings_of(const struct document *document, const char *name)
+{
+    const struct yaml *tree = document_tree(document);
+    if (name == NULL)
+        return tree;
+    unsigned i = 0;
+    while (strcmp(document_variant_name(document, i), name) != 0)
+        i++;
+    return yaml_find(yaml_find(tree, "variants", NULL)->entries[i].value, "set", NULL);
+}
+
+static struct leftovers leftovers_of(struct arena *arena, struct partner_variants variants)
+{
+    struct leftovers left = {.all = arena_array(arena, variants.count + 1, sizeof *left.all)};
+    for (struct partner_variant *v = variants.all; v < variants.all + variants.count; v++) {
+        if (v->partner != NULL)
+            continue;
+        const struct yaml *settings = settings_of(variants.document, v->name);
+        struct leftover *own = &left.all[left.count++];
+        *own = (struct leftover){v, .settings.arena = arena};
+        if (settings != NULL)
+            visit_all(settings, add_key_and_setting, &own->settings);
+    }
+    return left;
+}
+
+/* A variant equals a file's own settings if it only repeats some of them. */
+static bool are_equal(const struct leftover *a, const struct leftover *b)
+{
+    const bool lies_in_b = count_shared(a->settings, b->settings) == a->settings.count;
+    const bool lies_in_a = count_shared(b->settings, a->settings) == b->settings.count;
+    return (lies_in_b || a->variant->name == NULL) && (lies_in_a || b->variant->name == NULL);
+}
+
+/* The one without a partner that shares most with `own`. NULL if there are none or several. What
+ * they do not share must not decide: a regression would then pass as the added variant. */
+static const struct leftover *most_similar(const struct leftover *own, struct leftovers others)
+{
+    const struct leftover *best = NULL;
+    size_t needed = 0; /* to be better than all earlier ones */
+    for (const struct leftover *other = others.all; other < others.all + others.count; other++) {
+        if (other->variant->partner != NULL)
+            continue;
+        const size_t shared = count_shared(own->settings, other->settings);
+        if (shared >= needed) {
+            best = other;
+            needed = shared + 1;
+        } else if (shared + 1 == needed) {
+            best = NULL;
+        }
+    }
+    return best;
+}
+
+static void join_variants(struct partner_variant *old, struct partner_variant *new)
+{
+    if (old->partner == NULL && new->partner == NULL) {
+        old->partner = new;
+        new->partner = old;
+    }
+}
+
+/* Returns whether it has joined any. Each pair takes a candidate from the others. */
+static bool join_most_similar(struct leftovers old, struct leftovers new)
+{
+    bool has_joined = false;
+    for (const struct leftover *o = old.all; o < old.all + old.count; o++) {
+        const struct leftover *n = o->variant->partner == NULL ? most_similar(o, new) : NULL;
+        if (n != NULL && most_similar(n, old) == o) {
+            join_variants(o->variant, n->variant);
+            has_joined = true;
+        }
+    }
+    return has_joined;
+}
+
+static bool have_same_name(const struct partner_variant *a, const struct partner_variant *b)
+{
+    return a->name == NULL || b->name == NULL ? a->name == b->name : strcmp(a->name, b->name) == 0;
+}
+
+void partners_match_variants(struct partner_variants old, struct partner_variants new)
+{
+    struct arena arena = {0};
+    for (struct partner_variant *o = old.all; o < old.all + old.count; o++)
+        for (struct partner_variant *n = new.all; n < new.all + new.count; n++)
+            if (have_same_name(o, n))
+                join_variants(o, n);
+    const struct leftovers before = leftovers_of(&arena, old), now = leftovers_of(&arena, new);
+    for (const struct leftover *o = before.all; o < before.all + before.count; o++)
+        for (const struct leftover *n = now.all; n < now.all + now.count; n++)
+            if (are_equal(o, n))
+                join_variants(o->variant, n->variant);
+    for (bool goes_on = true; goes_on;)
+        goes_on = join_most_similar(before, now);
     arena_free(&arena);
 }

@@ -44,6 +44,18 @@ judged 0 'passed/unchanged passed/unchanged' tests --against HEAD
 fresh && commit && test_file slow.yaml 'raft: {election_timeout: 400ms..800ms}'
 git mv base.yaml cluster.yaml && sed -i s/base.yaml/cluster.yaml/ tests/* && echo 'extends: ../cluster.yaml' >tests/idle.yaml
 judged 0 'passed/unchanged passed/missing passed/missing' tests --against HEAD
+# A file from outside the suite needs the name or the content of the test.
+fresh && mkdir -p docs/examples && sed 's|\.\./|../../|; s/crash:/isolate:/' tests/crash.yaml >docs/examples/lan.yaml && commit
+sed 's|\.\./\.\./|../|' docs/examples/lan.yaml >tests/wan.yaml && rm -r docs && slow
+judged 1 'worse/compared worse/compared' tests --against HEAD
+git checkout -q base.yaml && echo 'raft: {election_timeout: 600ms..1200ms}' >>tests/wan.yaml
+judged 0 'passed/unchanged passed/missing' tests --against HEAD
+mv tests/wan.yaml tests/lan.yaml
+judged 1 'passed/unchanged worse/compared' tests --against HEAD
+# If the whole suite has moved, no file is outside.
+fresh && commit && git mv tests checks && git mv checks/crash.yaml checks/leader.yaml
+echo 'raft: {election_timeout: 600ms..1200ms}' >>checks/leader.yaml
+judged 1 worse/compared checks --against HEAD
 
 # ---- A harder test is no regression ----
 fresh && sed -i 's/crash: leader/for: 50ms, pause: leader/' tests/crash.yaml && commit && sed -i s/50ms,/100ms,/ tests/crash.yaml
