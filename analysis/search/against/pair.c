@@ -18,6 +18,9 @@
 #include "analysis/verdict/checks.h"
 #include "scenarios/language/read/variants.h"
 
+/* A comparison announces more seeds once it has used about this part of a limit. */
+#define LONG_PART_OF_LIMIT 16u
+
 const char *pair_make_folder(struct arena *arena, struct failure *failure)
 {
     char real[PATH_MAX];
@@ -122,6 +125,7 @@ static enum exit_status begin(struct pair_side *side)
     const bool is_ready
         = sweep_begin(s, &side->request, &side->plan, side->request.db)
           && sweep_store_plan(s, side->request.is_sequential ? SEEDS_CHOSEN : SEEDS_FIXED);
+    s->series.progress = progress_begin(false); /* once, because it counts the runs of all steps */
     return is_ready ? EXIT_WELL : cli_fail_with(&s->failure);
 }
 
@@ -137,7 +141,6 @@ static enum exit_status status_after(struct sweep *s, enum pool_end end)
 
 static enum exit_status extend(struct sweep *s, uint64_t seeds)
 {
-    s->series.progress = progress_begin(false);
     return status_after(s, series_extend(&s->series, seeds));
 }
 
@@ -145,7 +148,6 @@ static enum exit_status run_alone(struct sweep *s)
 {
     if (!s->request->is_sequential)
         return extend(s, s->plan->seed_count);
-    s->series.progress = progress_begin(false);
     return status_after(s, sweep_run_sequence(s));
 }
 
@@ -181,6 +183,17 @@ static enum sequence_limit limit_of(const struct sweep *old, const struct sweep 
     return sequence_limit_of(seeds, of_old > of_new ? of_old : of_new, events_max);
 }
 
+/* Such a step can take minutes, and the log of a job shows no other progress. */
+static void announce_doubling(const struct pair *p, uint64_t seeds, uint64_t events_max)
+{
+    const struct sweep *old = &p->sides[SIDE_OLD].sweep, *new = &p->sides[SIDE_NEW].sweep;
+    if (seeds >= SEQUENCE_RUNS_MAX / LONG_PART_OF_LIMIT
+        || limit_of(old, new, seeds, events_max / LONG_PART_OF_LIMIT) != SEQUENCE_GOES_ON)
+        (void) cli_say("note: %s: undecided after %s; running %s, of at most %s",
+                       p->request.files[SIDE_NEW], phrase_counted(seeds, "seed").text,
+                       phrase_count(2 * seeds).text, phrase_count(SEQUENCE_RUNS_MAX).text);
+}
+
 /* Reading the databases costs about as much as the runs, so it begins only when all runs are there
  * that a pass needs in any case. The last reading stays as the result. */
 static enum exit_status run_both(struct pair *p)
@@ -205,8 +218,11 @@ static enum exit_status run_both(struct pair *p)
         }
         if (!regression_read(&p->regression, &p->request, &new->failure))
             return cli_fail_with(&new->failure);
-        if (!is_sequential || !sequence_goes_on(need_of(p, seeds), limit, seeds, most))
+        const enum sequence_need need = is_sequential ? need_of(p, seeds) : SEQUENCE_NEEDS_NOTHING;
+        if (!sequence_goes_on(need, limit, seeds, most))
             return EXIT_WELL;
+        if (need == SEQUENCE_NEEDS_DECISION)
+            announce_doubling(p, seeds, most);
         regression_close(&p->regression);
         seeds *= 2;
     }

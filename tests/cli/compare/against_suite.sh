@@ -106,6 +106,12 @@ idle 0 passed && is 'files[0].runs' 256
 idle 0 passed --set runs=4100 && is 'files[0].runs' 8192
 if is_large_sample; then idle 0 passed --set runs=65540 && is 'files[0].runs' 65540; fi # more than `auto` takes
 idle 1 failed --set seed=70000 --set 'expect=[sometimes: elections > 99]' && says '--seeds 70000..'
+# One that cannot tell says so while it adds seeds, and ends at their limit.
+if is_large_sample; then
+    printf '%s\n' 'algorithm: raft' 'cluster: {nodes: 1}' 'duration: 400ms' >"$work/tie.yaml"
+    ends_with 1 compare "$work/tie.yaml" --against "$work/tie.yaml" --set raft.election_timeout=140ms..310ms --metric startup_time --tolerance 0%
+    says 'undecided after 4 096 seeds' 'runs: 65536 old' 'Cannot tell' && omits 'adds seeds until'
+fi
 # A file can leave its algorithm to the variants.
 printf '%s\n' 'cluster: {nodes: 3}' 'duration: 2s' 'variants: [{name: raft, set: {algorithm: raft}}]' | tee "$work/idle/idle.yaml" >"$work/idle.yaml"
 idle 0 passed
