@@ -104,7 +104,7 @@ suite 0 'passed/unchanged' "$work/idle.yaml" --against "$work/idle" --set scenar
 suite 0 'passed/compared' "$work/idle.yaml" --against "$work/idle" --set 'workload={}' --metric elections
 idle 0 passed && is 'files[0].runs' 256
 idle 0 passed --set runs=4100 && is 'files[0].runs' 8192
-if is_large_sample; then idle 0 passed --set runs=65540 && is 'files[0].runs' 65540; fi # more than `auto` takes
+if is_large_sample; then idle 0 passed --set runs=65540 --set duration=1200ms && is 'files[0].runs' 65540; fi # more than `auto` takes
 idle 1 failed --set seed=70000 --set 'expect=[sometimes: elections > 99]' && says '--seeds 70000..'
 # One that cannot tell says so while it adds seeds, and ends at their limit.
 if is_large_sample; then
