@@ -7,6 +7,7 @@
 #include "analysis/base/text.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/record/work.h"
+#include "analysis/runner/extension.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "analysis/runner/summary/happenings.h"
 #include "scenarios/language/text/wording.h"
@@ -15,7 +16,8 @@
 #include "sim/steps/step.h"
 
 #define NO_EVENT SIZE_MAX
-#define TRIES_MAX 40u /* events that compete for the lines; each try reads all events */
+#define TRIES_MAX 40u     /* events that compete for the lines; each try reads all events */
+#define INCIDENT_LINES 2u /* that remain for the worst incident, however many faults there are */
 
 enum event_kind {
     EVENT_FAULT,
@@ -167,15 +169,37 @@ static struct sim_range worst_incident(const struct run_result *r, const struct 
 }
 
 /* Hidden events in a row share one line. */
+static unsigned count_lines(const struct events *e)
+{
+    unsigned lines = 1;
+    for (size_t i = 1; i < e->count; i++)
+        lines += e->all[i].is_shown || e->all[i - 1].is_shown;
+    return lines;
+}
+
 static void show_if_room(struct events *e, size_t index)
 {
     if (index >= e->count || e->all[index].is_shown || e->tries++ >= TRIES_MAX)
         return;
     e->all[index].is_shown = true;
-    unsigned lines = 1;
-    for (size_t i = 1; i < e->count; i++)
-        lines += e->all[i].is_shown || e->all[i - 1].is_shown;
-    e->all[index].is_shown = lines <= e->lines_max;
+    e->all[index].is_shown = count_lines(e) <= e->lines_max;
+}
+
+/* The user has asked for each of them, so the list grows if they need that. One line is enough for
+ * an entry with several parts, such as a rolling restart. */
+static void show_one_time_faults(struct events *e)
+{
+    const struct scenario *s = e->record->scenario;
+    bool *is_listed = arena_array(&e->arena, (size_t) s->fault_count + 1, sizeof *is_listed);
+    for (struct listed_event *event = e->all; event < e->all + e->count; event++) {
+        if (event->kind != EVENT_FAULT)
+            continue;
+        const uint32_t spec = e->record->result.faults[event->happening->index].spec;
+        if (spec_is_one_time(s, spec) && !is_listed[spec])
+            event->is_shown = is_listed[spec] = true;
+    }
+    if (e->lines_max < count_lines(e) + INCIDENT_LINES)
+        e->lines_max = count_lines(e) + INCIDENT_LINES;
 }
 
 static size_t last_of(const struct events *e, enum event_kind kind, sim_ns from, sim_ns to)
@@ -191,6 +215,7 @@ static void choose(struct events *e, struct sim_range incident)
 {
     const size_t fault = last_of(e, EVENT_FAULT, 0, incident.min);
     const sim_ns from = fault != NO_EVENT ? e->all[fault].at : 0;
+    show_one_time_faults(e);
     show_if_room(e, last_of(e, EVENT_SPLIT_BRAIN, incident.min, incident.min));
     show_if_room(e, last_of(e, EVENT_STORM, incident.min, incident.max));
     show_if_room(e, fault);

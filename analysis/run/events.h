@@ -5,8 +5,9 @@
 #include "analysis/problems/problem_table.h"
 #include "analysis/runner/summary/endings.h"
 
-/* Prints at most `lines_max` lines. If the run has more events, they show its worst incident with
- * its fault and its end, and count the rest. */
+/* If the run has more than `lines_max` events, the lines show each one-time fault, and the worst
+ * incident with its fault and its end; they count the rest. Only one-time faults can make them more
+ * than `lines_max`. */
 void events_print(FILE *out, const struct run_record *record, const struct endings *endings,
                   const struct problem_table *table, unsigned lines_max);
 

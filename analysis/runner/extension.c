@@ -47,7 +47,7 @@ sim_ns extension_decision_time(const struct scenario *s)
     return scenario_end(s) - 1;
 }
 
-static bool is_one_time(const struct scenario *s, uint32_t spec)
+bool spec_is_one_time(const struct scenario *s, uint32_t spec)
 {
     return spec < s->fault_count && !s->faults[spec].recurring;
 }
@@ -56,7 +56,7 @@ sim_ns extension_max(const struct scenario *s)
 {
     bool has_one_time_fault = false;
     for (uint32_t spec = 0; spec < s->fault_count; spec++)
-        has_one_time_fault |= is_one_time(s, spec);
+        has_one_time_fault |= spec_is_one_time(s, spec);
     const bool has_faults = s->fault_count > 0 || s->hiccup_count > 0 || s->chaos.faults > 0;
     const bool may_look_ahead = has_one_time_fault || (has_faults && s->workload.interval > 0);
     if (!may_look_ahead || !scenario_has_open_end(s) || s->duration == 0)
@@ -117,7 +117,7 @@ static struct onset onset_of_outage(const struct world *world)
     const struct fault_row *rows = world_fault_rows(world, &count);
     for (uint32_t i = 0; i < count; i++) {
         const struct fault_row *f = &rows[i];
-        if (f->miss != MISS_NONE || is_one_time(s, f->spec))
+        if (f->miss != MISS_NONE || spec_is_one_time(s, f->spec))
             continue;
         const sim_ns distance = later(f->begin - down_since, down_since - f->begin);
         if (was_brief(s, f) && distance == 0)
@@ -155,14 +155,15 @@ static bool overlap_recurs(const struct scenario *s, const struct fault_row *row
     sim_ns onset = TIME_NONE;
     for (uint32_t i = 0; i < count && rows[i].begin <= since; i++) {
         const struct fault_row *f = &rows[i];
-        if (f->miss != MISS_NONE || is_one_time(s, f->spec) || !separates(s, f) || was_brief(s, f))
+        if (f->miss != MISS_NONE || spec_is_one_time(s, f->spec) || !separates(s, f)
+            || was_brief(s, f))
             continue;
         const bool pauses = (fault_kinds[f->kind]->effects & FAULT_PAUSES) != 0;
         if (since <= (pauses ? f->end : sim_add(f->begin, effect_time)))
             onset = f->begin;
     }
     for (uint32_t i = 0; onset != TIME_NONE && i < count && rows[i].begin <= since; i++)
-        if (rows[i].miss == MISS_NONE && is_one_time(s, rows[i].spec)
+        if (rows[i].miss == MISS_NONE && spec_is_one_time(s, rows[i].spec)
             && !is_minor(s, &rows[i], onset))
             return false;
     return onset != TIME_NONE;
@@ -194,7 +195,7 @@ struct late_effects extension_late_effects(const struct world *world)
         overlap_since = TIME_NONE;
     for (uint32_t i = 0; i < count; i++) {
         const struct fault_row *f = &rows[i];
-        if (f->miss != MISS_NONE || !is_one_time(s, f->spec))
+        if (f->miss != MISS_NONE || !spec_is_one_time(s, f->spec))
             continue;
         const bool precedes_outage
             = down_since != TIME_NONE && onset.earliest <= f->begin && f->begin <= onset.latest;

@@ -19,6 +19,12 @@ matches '…  ' ' 60.000 s  all messages take' ' s  election storm' ' 12[0-9.]+ 
 [ "$(grep -c ^WARN out)" = 3 ] || fail 'not one warning for each problem'
 ends_with 0 run latency-storm --json && warns_of 'storms downtime leader_changes'
 
+# ---- Each one-time fault has a line, and recurring ones are counted ----
+scenario "algorithm: raft, duration: 2m, faults: [$(printf '{name: crash %s, at: %s0s, for: 2s, crash: leader}, ' 1 1 2 2 3 3 4 4 5 5 6 6 7 7 8 8)
+    {every: 3s, for: 10ms, pause: follower}]"
+ends_with 0 run s.yaml && matches '…  [0-9]+ faults'
+[ "$(grep -c 'crashes for 2 s ("crash [1-8]")' out)" = 8 ] || fail 'a one-time fault is hidden'
+
 # ---- A run says what it has not shown ----
 scenario 'algorithm: lease, duration: 2m, lease: {lease_duration: 10s}, faults: [{at: 30s, for: 15s, pause: leader}]'
 ends_with 0 run s.yaml && matches '^WARN  split_brain' '^SKIP .*lease_exclusive' '^OK    no storm$'
