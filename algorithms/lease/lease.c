@@ -550,7 +550,7 @@ const struct algorithm lease_algorithm = {
                    | ASSUMES_CLEAN_CUT | ASSUMES_NO_CLOCK_ROLLBACK | ASSUMES_BOUNDED_SKEW,
 
     .state_size = lease_state_size,
-    .service_title = "API server",
+    .service_title = "store",
     .services = lease_services,
     .check = lease_check,
     .promises_with = lease_promises_with,

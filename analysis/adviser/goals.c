@@ -73,7 +73,7 @@ struct user_goals user_goals_of(const struct scenario *s, const struct goal_opti
     if (options->unwanted != NULL)
         g.all[g.count++] = (struct user_goal){
             USER_REJECTS, arena_format(arena, "not (%s)", options->unwanted_text),
-            .expression = options->unwanted};
+            .unwanted_text = options->unwanted_text, .expression = options->unwanted};
     for (uint32_t i = 0; i < s->expectation_count; i++)
         if (!s->expectations[i].sometimes)
             add_expectation(&g, &s->expectations[i], i);

@@ -22,7 +22,8 @@ struct user_goal {
     bool needs_problem; /* an expectation that a perfect run fails; see rule_expects_problem() */
     /* Why no run of the scenario can measure one of its comparisons, as a clause; or NULL. */
     const char *obstacle;
-    bool is_constant; /* that comparison has a value, but always the same one */
+    bool is_constant;          /* that comparison has a value, but always the same one */
+    const char *unwanted_text; /* of USER_REJECTS: what the user has typed */
 };
 
 /* The goals of the command line. All are optional and borrowed. */

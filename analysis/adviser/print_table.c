@@ -74,6 +74,8 @@ static const char *title_of(struct advice_table *t, const struct finding *f)
     const bool is_objective = goal != NULL && goal->kind == USER_OBJECTIVE;
     if (is_objective || f->symptom == SYMPTOM_SLOW || t->columns[f->column].words != NULL)
         return words;
+    if (goal != NULL && goal->kind == USER_REJECTS)
+        return arena_format(&t->arena, "runs with %s", goal->unwanted_text);
     if (goal != NULL)
         return arena_format(&t->arena, "runs that fail %s", words);
     if (f->symptom == SYMPTOM_FALSE_FAILOVERS && column_omits_stalls_of_leader(t, f->column))

@@ -449,7 +449,7 @@ static const char *loss_words(struct advice_table *t, const struct rival *r)
                             value_range_text(main, main->high).text);
     case LOSS_UNASKED:
         return arena_format(&t->arena,
-                            "no problem calls for a change; to optimize, give --prefer%s",
+                            "your settings already pass; to optimize, give --prefer%s",
                             t->request.stall > 0 ? "" : " and --ride-out");
     case LOSS_BUDGET:
         return "it may be enough, but the budget ended before its last trials";

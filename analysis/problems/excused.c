@@ -40,9 +40,7 @@ static void write_invariants(FILE *out, uint32_t set)
 
 static void write_assumptions(FILE *out, uint32_t set)
 {
-    const char *before = "";
-    fprintf(out, " (broken %s: ",
-            plural((unsigned) __builtin_popcount(set), "assumption", "assumptions"));
+    const char *before = " (";
     for (const struct property_info *p = assumption_infos; p->name != NULL; p++)
         if ((set & p->bit) != 0) {
             fprintf(out, "%s%s", before, p->name);
@@ -54,12 +52,12 @@ static void write_assumptions(FILE *out, uint32_t set)
 static void write_violations(FILE *out, const struct excused *e)
 {
     if (e->violated_runs == 0) {
-        fputs(", but not violated", out);
+        fprintf(out, ", but %s held",
+                plural((unsigned) __builtin_popcount(e->invariants), "it", "they"));
         return;
     }
-    fputs("; ", out);
+    fputs(", which excuses a violation of ", out);
     write_invariants(out, e->violated);
-    fputs(" violated", out);
     if (e->known_runs > 1)
         fprintf(out, " in %s of them (seed %" PRIu64 ")", phrase_count(e->violated_runs).text,
                 e->seed);
@@ -71,11 +69,14 @@ const char *excused_words(struct arena *arena, const struct excused *e)
         return NULL;
     struct builder b;
     FILE *out = builder_open(&b, arena);
-    write_invariants(out, e->invariants);
-    fputs(" excused", out);
     if (e->known_runs > 1)
-        fprintf(out, " in %s of %s", phrase_count(e->runs).text,
+        fprintf(out, "%s of %s", phrase_count(e->runs).text,
                 phrase_counted(e->known_runs, "run").text);
+    else
+        fputs("the run", out);
+    fprintf(out, " broke %s of ",
+            plural((unsigned) __builtin_popcount(e->assumptions), "an assumption", "assumptions"));
+    write_invariants(out, e->invariants);
     write_assumptions(out, e->assumptions);
     write_violations(out, e);
     return builder_close(&b);

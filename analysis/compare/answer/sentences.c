@@ -261,9 +261,10 @@ static struct refusal refuse_undisturbed(const struct telling *t, uint32_t group
     const char *only = is_left ? TEXT("only %s passes, but ", name) : "";
     if (rate_is_known(&t->verdict->facts[group].rate)
         && !t->verdict->facts[group].rate.is_undisturbed)
-        return (struct refusal){TEXT("%seven %s is long enough for %s", only,
-                                     telling_timeout(t, group), is_left ? "it" : name),
-                                TEXT("False failovers: %s. Add shorter timeouts.",
+        return (struct refusal){TEXT("%sthe sweep has no timeout that is too short for %s", only,
+                                     is_left ? "it" : name),
+                                TEXT("False failovers at %s: %s. Add shorter timeouts.",
+                                     telling_timeout(t, group),
                                      rate_words(&t->verdict->facts[group].rate).text)};
     if (t->verdict->facts[group].false_failover_runs > 0)
         return (struct refusal){

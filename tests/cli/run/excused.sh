@@ -45,8 +45,8 @@ ends_with 0 sweep wipe.yaml --runs 5 --db s.db --resume --json
 [ "$(row excused)" = "$numbers" ] || fail 'the stored runs give other numbers'
 ends_with 0 compare merged.db --json
 holds "j ->> '\$[0].variants[0].excused' = '$numbers'"
-ends_with 0 sweep wipe.yaml --runs 5 --db two.db --vary raft.pre_vote=false,true && says 'excused in 10 of 10 runs'
-ends_with 0 sweep wipe.yaml --runs 5 --db steps.db --set 'steps=[wait: 3s]' && says 'excused in 5 of 5 runs'
+ends_with 0 sweep wipe.yaml --runs 5 --db two.db --vary raft.pre_vote=false,true && says '10 of 10 runs broke an assumption'
+ends_with 0 sweep wipe.yaml --runs 5 --db steps.db --set 'steps=[wait: 3s]' && says '5 of 5 runs broke an assumption'
 
 # ---- Excused is not violated, and unknown is not 0 ----
 ends_with 0 run wipe.yaml --runs 5 --json --set 'algorithm=lease' --set lease.lease_duration=30s --set clock.drift=300ppm

@@ -139,9 +139,9 @@ says 'n1 has a higher priority'
 scenario 3 10s 'algorithm: raft' 'network: {latency: 10ms..60ms}' \
     'faults: [{every: 3s, at: 2s, for: 1s, pause: leader}, {when: any votes, chance: 50%, wipe: it}]'
 ends_with 0 why s.yaml --no-advice
-says 'broken assumption: durable storage'
+says '(durable storage), which excuses'
 why --violation 1
 is violation.number 1
 ends_with 0 why s.yaml --no-advice --set 'expect=[safety_violations == 0]'
-says 'Violation 1 of' 'broken assumption: durable storage'
+says 'Violation 1 of' '(durable storage), which excuses'
 matches '^Cause .*disk'
