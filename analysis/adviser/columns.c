@@ -205,15 +205,6 @@ static sim_ns frequent_duration(const struct scenario *s)
     return (sim_ns) duration;
 }
 
-/* A stalled disk delays only writes. */
-bool scenario_lacks_writes(const struct scenario *s)
-{
-    bool stalls_disk = false;
-    for (uint32_t i = 0; i < s->fault_count + s->hiccup_count; i++)
-        stalls_disk |= (fault_kinds[entry_of(s, i)->kind]->effects & FAULT_STALLS) != 0;
-    return stalls_disk && s->workload.interval == 0;
-}
-
 /* ---- The scenario ---------------------------------------------------------------------------- */
 
 /* The scenario then borrows from the arena. */

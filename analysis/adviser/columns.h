@@ -52,9 +52,6 @@ unsigned columns_list(struct column columns[COLUMNS_MAX], const struct bench *be
 /* Whether the column runs the user's scenario, or a variation of it. */
 bool column_varies_scenario(const struct column *column);
 
-/* Whether the scenario stalls disks, but has no writes that this could delay. */
-bool scenario_lacks_writes(const struct scenario *scenario);
-
 /* ---- failures.c */
 
 /* Adds the standard failures that fit the cluster. The crash of the leader is the first. */

@@ -12,7 +12,7 @@
 
 /* ---- The column ------------------------------------------------------------------------------ */
 
-/* Without writes, a stalled disk would pass with any timeout. */
+/* The estimate adds missing writes itself. A command that repeats its finding needs them, too. */
 static struct fix_changes changes_for_estimate(const struct bench *bench)
 {
     struct fix_changes changes = {0};
@@ -32,10 +32,9 @@ bool rates_estimate(const struct cell_job *job)
 {
     struct bench *bench = job->bench;
     struct rate *rate = &job->pace->rate;
-    const struct fix_changes changes = changes_for_estimate(bench);
     const struct rate_test test = {decides(job) ? RATE_DECIDE : RATE_LOOK, bench->limit};
     const uint64_t before = rate_events(rate);
-    struct scenario *s = cell_scenario(job, &changes);
+    struct scenario *s = cell_scenario(job, &(struct fix_changes){0});
     const bool needs_runs = s != NULL && (bench->limit.is_objective || !scenario_is_calm(s));
     const bool good
         = !needs_runs

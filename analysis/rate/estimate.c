@@ -4,7 +4,9 @@
 
 #include "analysis/rate/sources.h"
 #include "analysis/rate/words.h"
+#include "analysis/rate/writes.h"
 #include "analysis/runner/batch.h"
+#include "scenarios/language/text/units.h"
 
 #define RUN_TIMEOUTS_MIN 100 /* a shorter run would mostly test the start */
 #define RUN_DAYS_MAX 30
@@ -16,7 +18,9 @@
 #define EXTRA_DAYS_MAX 3650  /* from then on, only plain runs can add anything */
 #define PHASE_DAYS_MAX 36500 /* fits into a sim_ns */
 
-/* One run, and what it has shown. */
+#define PART_SEEDS (UINT64_C(1) << 32) /* between the runs of one trial */
+
+/* One run, or several short ones, and what they have shown. */
 struct trial {
     bool is_extra;
     uint64_t seed, draws_max;
@@ -84,17 +88,17 @@ static bool take_suspect(const struct everyday *e, const struct run_sources *sou
         return false;
     const uint32_t origin = sources->origins[suspect.spec - e->lasting_count];
     const struct hiccup_source *h = &e->sources[origin];
-    if (suspect.length <= e->long_stall)
-        return false;
+    const bool is_long = suspect.length > e->long_stall && everyday_boosts(e, origin);
+    if (suspect.length <= e->long_delay) /* too short to be blamed without a test */
+        return is_long;
     struct rate_example example = {.length = suspect.length, .fault = h->fault.kind};
-    if (h->entry >= e->first_fault_entry
-        && !e->written->faults[h->entry - e->first_fault_entry].recurring) {
+    if (everyday_is_one_time(e, origin)) {
         found->daily_count++;
         found->daily_entry = h->entry - e->first_fault_entry;
     } else if (find_target(e->written, &h->fault, suspect.hits_leader, &example.target)) {
         keep_longer(&found->example, &example);
     }
-    return everyday_boosts(e, origin);
+    return is_long;
 }
 
 static void take_result(const struct everyday *e, const struct run_sources *sources,
@@ -106,11 +110,10 @@ static void take_result(const struct everyday *e, const struct run_sources *sour
     const bool has_ended_early
         = 2 * time_with_leader(r) < sources->duration || r->status != WORLD_ENDED;
     const double share = has_ended_early ? own_days / days_of(sources->duration) : 1;
-    *runs = (struct rate_runs){.runs = 1,
-                               .events = r->events > RUN_EVENTS_MIN ? r->events : RUN_EVENTS_MIN,
-                               .simulated_days = days_of(r->ended_at),
-                               .days = share * sources->extra_days
-                                       + (sources->has_all_written ? own_days : 0)};
+    runs->events += (r->events > RUN_EVENTS_MIN ? r->events : RUN_EVENTS_MIN)
+                    + sources->draws / DRAWS_PER_EVENT;
+    runs->simulated_days += days_of(r->ended_at);
+    runs->days += share * sources->extra_days + (sources->has_all_written ? own_days : 0);
     for (uint32_t i = 0; i < r->election_count; i++) {
         if (r->elections[i].false_failover == FALSE_FAILOVER_NONE)
             continue;
@@ -120,34 +123,44 @@ static void take_result(const struct everyday *e, const struct run_sources *sour
     }
 }
 
-static bool run_trial(void *context, size_t number, struct failure *failure)
+static bool run_part(const struct everyday *e, const struct run_sources *sources, uint64_t seed,
+                     struct trial *t)
 {
-    struct round *round = context;
-    const struct everyday *e = round->everyday;
-    struct trial *t = &round->trials[number];
-    struct arena arena = {0};
-    const struct run_sources sources
-        = t->is_extra ? sources_extra(e, t->duration, t->seed, t->draws_max, &arena)
-                      : sources_plain(e, t->duration, t->phase, &arena);
     struct scenario *scenario
-        = everyday_scenario(e, t->seed, sources.duration, sources.all, sources.count);
+        = everyday_scenario(e, seed, sources->duration, sources->all, sources->count);
     struct worker *worker = worker_create_with(
         scenario, &(struct worker_options){MEMORY_MAX_DEFAULT, .without_hash = true});
     struct run_record record = {0};
     if (worker != NULL)
         worker_lend(worker);
-    const bool ran = worker != NULL && worker_run(worker, t->seed, RUN_EVENTS_MAX, &record);
+    const bool ran = worker != NULL && worker_run(worker, seed, RUN_EVENTS_MAX, &record);
     if (ran)
-        take_result(e, &sources, &record.result, t);
-    if (t->is_extra) { /* the draws take time, too */
-        const double draws = sources.extra_days * e->per_second * DAY_SECONDS;
-        t->found.extra.events += (uint64_t) (draws / DRAWS_PER_EVENT);
-    }
+        take_result(e, sources, &record.result, t);
     run_record_free(&record);
     worker_free(worker);
     scenario_free(scenario);
-    arena_free(&arena);
-    return ran || run_failed(failure);
+    return ran;
+}
+
+/* After a one-time stall, the trial goes on with a fresh cluster and another seed. */
+static bool run_trial(void *context, size_t number, struct failure *failure)
+{
+    struct round *round = context;
+    const struct everyday *e = round->everyday;
+    struct trial *t = &round->trials[number];
+    (t->is_extra ? &t->found.extra : &t->found.plain)->runs = 1;
+    for (uint64_t seed = t->seed;; seed += PART_SEEDS) {
+        struct arena arena = {0};
+        const struct run_sources sources
+            = t->is_extra ? sources_extra(e, t->duration, seed, t->draws_max, &arena)
+                          : sources_plain(e, t->duration, t->phase, &arena);
+        const bool ran = run_part(e, &sources, seed, t);
+        arena_free(&arena);
+        t->duration -= sources.duration;
+        t->draws_max -= sources.draws;
+        if (!ran || !sources.ends_with_one_time_stall || t->duration <= 0)
+            return ran || run_failed(failure);
+    }
 }
 
 /* ---- One round ------------------------------------------------------------------------------- */
@@ -222,13 +235,28 @@ static void add_round(struct rate *rate, const struct round *round)
     }
 }
 
+/* Without writes, a stalled disk would pass with any timeout. NULL: it needs or allows none. */
+static struct scenario *with_missing_writes(const struct scenario *scenario)
+{
+    if (!scenario_lacks_writes(scenario))
+        return NULL;
+    char interval[UNIT_TEXT_MAX];
+    struct diagnostics wrong = {0};
+    write_duration(interval, writes_interval(scenario, WRITES_TO_DETECT));
+    struct scenario *changed
+        = scenario_changed(scenario, &(struct override){"workload.interval", interval}, 1, &wrong);
+    diagnostics_clear(&wrong);
+    return changed;
+}
+
 bool rate_estimate(struct rate *rate, const struct scenario *scenario, struct rate_test test,
                    struct rate_work work, struct failure *failure)
 {
     if (rate_is_enough(rate, test) || !everyday_exists(scenario))
         return true;
     struct everyday everyday;
-    everyday_open(&everyday, scenario);
+    struct scenario *with_writes = with_missing_writes(scenario);
+    everyday_open(&everyday, with_writes != NULL ? with_writes : scenario);
     struct round round = {.everyday = &everyday, .has_extra = sources_want_extra(&everyday)};
     struct progress progress = progress_begin(work.is_quiet);
     bool good = true;
@@ -250,5 +278,6 @@ bool rate_estimate(struct rate *rate, const struct scenario *scenario, struct ra
     }
     progress_end(&progress);
     everyday_close(&everyday);
+    scenario_free(with_writes);
     return good;
 }

@@ -1,5 +1,7 @@
 #include "analysis/rate/everyday.h"
 
+#include <math.h>
+
 #include "analysis/record/origins.h"
 #include "analysis/record/rate.h"
 #include "scenarios/language/read/shuffle.h"
@@ -7,10 +9,12 @@
 #include "sim/cluster/times.h"
 #include "sim/faults/schedule/severity.h"
 
-/* A stall is long above this share of the timeout. Some deadlines do not grow with the timeout, so
- * it is also long above LONG_STALL_MAX. */
-#define LONG_STALL_SHARES 4
-#define LONG_STALL_MAX (4 * SECOND)
+/* A delay is long above this share of the timeout. Some deadlines do not grow with the timeout, so
+ * it is also long above LONG_DELAY_MAX. */
+#define LONG_DELAY_SHARES 4
+#define LONG_DELAY_MAX (4 * SECOND)
+#define RARE_STALLS 10u /* a day; a few days of plain runs test those that are more frequent */
+#define DAY_DRAWS_MAX 100000.0
 /* More writes in a timeout change the rate by much less than they slow the estimate down. */
 #define WRITES_PER_TIMEOUT_MAX 10
 /* Less loss hardly ever takes all heartbeats of a timeout. TCP also repeats what is lost. */
@@ -144,6 +148,8 @@ static bool can_be_long(const struct everyday *e, const struct hiccup_source *h)
 static void find_groups(struct everyday *e)
 {
     e->groups = arena_array(&e->arena, (size_t) e->source_count + 1, sizeof *e->groups);
+    e->group_count = 0;
+    e->per_second = 0;
     for (uint32_t i = 0; i < e->source_count; i++) {
         const struct hiccup_source *h = &e->sources[i];
         if (!can_be_long(e, h))
@@ -160,6 +166,62 @@ static void find_groups(struct everyday *e)
     }
 }
 
+static const struct stall_group *draw_group(const struct everyday *e, struct rng *stream)
+{
+    const struct stall_group *group = e->groups, *last = group + e->group_count - 1;
+    if (group == last)
+        return group;
+    double place = (double) (rng_next(stream) >> 11) / 0x1p53 * e->per_second;
+    for (; group < last && place >= group->per_second; group++)
+        place -= group->per_second;
+    return group;
+}
+
+sim_ns everyday_draw_stall(const struct everyday *e, struct rng *stream,
+                           const struct stall_group **group)
+{
+    *group = draw_group(e, stream);
+    const struct fault_spec *f = &e->sources[(*group)->first].fault;
+    const sim_ns length = f->lengths != NULL ? distribution_draw(f->lengths, stream)
+                                             : rng_between(stream, f->lasting.min, f->lasting.max);
+    return severity_is_failure(e->written, f, length) ? 0 : length;
+}
+
+/* The length that about RARE_STALLS stalls of the groups exceed in a day. */
+static sim_ns rare_length(const struct everyday *e)
+{
+    struct rng stream = rng_stream(0, RNG_SWARM, rng_key("rare", sizeof "rare" - 1), 0);
+    const unsigned draws = (unsigned) fmin(e->per_second * DAY_SECONDS, DAY_DRAWS_MAX);
+    sim_ns longest[RARE_STALLS + 1] = {0}; /* in ascending order */
+    for (unsigned draw = 0; draw < draws; draw++) {
+        const struct stall_group *group;
+        const sim_ns length = everyday_draw_stall(e, &stream, &group);
+        for (unsigned i = 0; i <= RARE_STALLS && length > longest[i]; i++) {
+            if (i > 0)
+                longest[i - 1] = longest[i];
+            longest[i] = length;
+        }
+    }
+    return longest[0];
+}
+
+/* A node or a leader can have a far shorter deadline than the timeout. So a stall that is too rare
+ * for the plain runs is long, too, unless only these give the upper end anyway. */
+static void find_long_stalls(struct everyday *e)
+{
+    find_groups(e); /* of all stalls, because long_stall is still 0 */
+    const sim_ns rare = everyday_has_other_causes(e) ? SIM_FOREVER : rare_length(e);
+    e->long_stall = rare < e->long_delay ? rare : e->long_delay;
+    find_groups(e);
+}
+
+bool everyday_is_one_time(const struct everyday *e, uint32_t source)
+{
+    const uint32_t entry = e->sources[source].entry;
+    return entry >= e->first_fault_entry
+           && !e->written->faults[entry - e->first_fault_entry].recurring;
+}
+
 bool everyday_boosts(const struct everyday *e, uint32_t source)
 {
     return can_be_long(e, &e->sources[source]);
@@ -168,8 +230,8 @@ bool everyday_boosts(const struct everyday *e, uint32_t source)
 void everyday_open(struct everyday *e, const struct scenario *s)
 {
     *e = (struct everyday){s, .timeout = times_failure_timeout(s)};
-    const sim_ns share = e->timeout / LONG_STALL_SHARES;
-    e->long_stall = share < LONG_STALL_MAX ? share : LONG_STALL_MAX;
+    const sim_ns share = e->timeout / LONG_DELAY_SHARES;
+    e->long_delay = share < LONG_DELAY_MAX ? share : LONG_DELAY_MAX;
     e->sources
         = arena_array(&e->arena, (size_t) s->hiccup_count + s->fault_count + 1, sizeof *e->sources);
     e->lasting = arena_array(&e->arena, (size_t) s->fault_count + 1, sizeof *e->lasting);
@@ -182,7 +244,7 @@ void everyday_open(struct everyday *e, const struct scenario *s)
     }
     for (uint32_t i = 0; i < s->fault_count; i++)
         take_fault(e, i);
-    find_groups(e);
+    find_long_stalls(e);
 }
 
 void everyday_close(struct everyday *e)
@@ -229,13 +291,13 @@ static sim_ns longest_delay(const struct scenario *s)
 bool everyday_is_calm(const struct everyday *e)
 {
     return e->source_count + e->lasting_count == 0 && !network_loses(e->written, 0)
-           && longest_delay(e->written) <= e->long_stall;
+           && longest_delay(e->written) <= e->long_delay;
 }
 
 bool everyday_has_other_causes(const struct everyday *e)
 {
     const struct scenario *s = e->written;
-    bool has_some = e->lasting_count > 0 || longest_delay(s) > e->long_stall;
+    bool has_some = e->lasting_count > 0 || longest_delay(s) > e->long_delay;
     for (const struct hiccup_source *h = e->sources; h < e->sources + e->source_count; h++)
         has_some |= h->recording != NULL || severity_is_failure(s, &h->fault, h->fault.lasting.min);
     return has_some

@@ -24,7 +24,8 @@ struct everyday {
     double recorded_days;   /* the same */
 
     sim_ns timeout;             /* times_failure_timeout() */
-    sim_ns long_stall;          /* a longer one is long */
+    sim_ns long_delay;          /* a longer stall or delay is likely to start an election */
+    sim_ns long_stall;          /* extra stalls are longer than this; at most long_delay */
     struct stall_group *groups; /* that can draw a long stall */
     uint32_t group_count;
     double per_second; /* stalls of all groups, the short ones included */
@@ -53,6 +54,12 @@ bool scenario_loses_datagrams(const struct scenario *scenario);
 /* Whether it has `hiccups`, or a recurring fault of `leader` that can be as short as a stall. */
 bool scenario_stalls_each_leader(const struct scenario *scenario);
 
+/* Draws the next stall of the groups, of which there must be one, as the scenario does. Returns its
+ * length, or 0 for a failure. */
+sim_ns everyday_draw_stall(const struct everyday *e, struct rng *stream,
+                           const struct stall_group **group);
+/* Whether the source is a fault that happens once, and so counts as daily. */
+bool everyday_is_one_time(const struct everyday *e, uint32_t source);
 /* Whether the source belongs to one of the groups. */
 bool everyday_boosts(const struct everyday *e, uint32_t source);
 

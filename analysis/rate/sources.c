@@ -4,7 +4,8 @@
 #include "analysis/record/rate.h"
 #include "sim/faults/schedule/severity.h"
 
-#define START_TIMEOUTS 10               /* before the first extra stall */
+#define START_TIMEOUTS 10 /* before the first extra stall */
+#define END_TIMEOUTS 5
 #define EXTRA_OWNER (UINT32_C(1) << 31) /* gives a source other draws than its origin has */
 #define PROBE_DRAWS 100000u
 
@@ -66,30 +67,15 @@ struct sieve {
     uint64_t draws, draws_max;
 };
 
-static const struct stall_group *draw_group(struct sieve *s)
-{
-    const struct everyday *e = s->everyday;
-    const struct stall_group *group = e->groups, *last = group + e->group_count - 1;
-    if (group == last)
-        return group;
-    double place = (double) (rng_next(&s->stream) >> 11) / 0x1p53 * e->per_second;
-    for (; group < last && place >= group->per_second; group++)
-        place -= group->per_second;
-    return group;
-}
-
 /* Returns the length of the next long stall, and sets *source. 0: the draws are used up. */
 static sim_ns next_long_stall(struct sieve *s, uint32_t *source)
 {
     const struct everyday *e = s->everyday;
     while (s->draws < s->draws_max) {
         s->draws++;
-        const struct stall_group *group = draw_group(s);
-        const struct fault_spec *f = &e->sources[group->first].fault;
-        const sim_ns length = f->lengths != NULL
-                                  ? distribution_draw(f->lengths, &s->stream)
-                                  : rng_between(&s->stream, f->lasting.min, f->lasting.max);
-        if (length > e->long_stall && !severity_is_failure(e->written, f, length)) {
+        const struct stall_group *group;
+        const sim_ns length = everyday_draw_stall(e, &s->stream, &group);
+        if (length > e->long_stall) {
             *source = group->first + (uint32_t) rng_below(&s->stream, group->count);
             return length;
         }
@@ -156,13 +142,19 @@ struct run_sources sources_extra(const struct everyday *e, sim_ns duration, uint
     struct run_sources sources = no_sources(e, arena);
     sim_ns at = sim_times(e->timeout, START_TIMEOUTS), length;
     uint32_t source;
-    while (at < duration && (length = next_long_stall(&sieve, &source)) > 0) {
+    while (at < duration && !sources.ends_with_one_time_stall
+           && (length = next_long_stall(&sieve, &source)) > 0) {
         const struct recorded_stall stall = {at, length};
         ARRAY_APPEND(arena, drawn[source].all, drawn[source].count, stall);
         const struct sim_range gap = gap_after(e, length);
         at = sim_add(at, sim_add(length, rng_between(&sieve.stream, gap.min, gap.max)));
+        sources.ends_with_one_time_stall
+            = length > e->long_delay && everyday_is_one_time(e, source);
     }
-    sources.duration = at;
+    /* A slow failover must not lose its election to the end of each of many short runs. */
+    sources.duration
+        = sources.ends_with_one_time_stall ? sim_add(at, sim_times(e->timeout, END_TIMEOUTS)) : at;
+    sources.draws = sieve.draws;
     sources.extra_days = (double) sieve.draws / e->per_second / DAY_SECONDS;
     for (uint32_t i = 0; i < e->source_count; i++) {
         if (has_no_memory(&e->sources[i]))

@@ -12,6 +12,8 @@ struct run_sources {
     sim_ns duration; /* of the run */
     /* The extra stalls are the long ones of so many days. */
     double extra_days;
+    uint64_t draws; /* of stalls, long or not, for these days */
+    bool ends_with_one_time_stall;
     bool has_all_written; /* then the run's own time counts, too */
 };
 
@@ -19,7 +21,9 @@ struct run_sources {
  * results of both functions live in the arena. */
 struct run_sources sources_plain(const struct everyday *e, sim_ns duration, sim_ns phase,
                                  struct arena *arena);
-/* The run gets shorter than `duration` if `draws_max` stalls have too few long ones. */
+/* The run gets shorter than `duration` if `draws_max` stalls have too few long ones. It also ends
+ * after a long one-time stall. Each run of the scenario meets that with a fresh cluster, but one
+ * that meets it repeatedly can become immune: etcd keeps its drawn timeouts until an election. */
 struct run_sources sources_extra(const struct everyday *e, sim_ns duration, uint64_t seed,
                                  uint64_t draws_max, struct arena *arena);
 

@@ -1,16 +1,6 @@
 #include "analysis/adviser/testbed/writes.h"
 
 #include "analysis/base/builder.h"
-#include "sim/cluster/times.h"
-
-#define SYNCS_APART 2 /* else the writes pile up, and all of them fail */
-
-sim_ns writes_interval(const struct scenario *scenario, unsigned per_timeout)
-{
-    const sim_ns wanted = times_timeout(scenario) / per_timeout + 1,
-                 least = sim_times(times_sync(scenario), SYNCS_APART);
-    return wanted > least ? wanted : least;
-}
 
 sim_ns writes_allowed_interval(const struct scenario *scenario, sim_ns interval)
 {

@@ -2,15 +2,8 @@
 #ifndef CONCLAVE_ADVISER_TESTBED_WRITES_H
 #define CONCLAVE_ADVISER_TESTBED_WRITES_H
 
+#include "analysis/rate/writes.h"
 #include "analysis/settings/fixes.h"
-
-/* Writes per timeout. An outage is only known to one interval, so printed values need many writes.
- * But writes are most of a run's events, so the search makes do with fewer. */
-#define WRITES_TO_MEASURE 32u
-#define WRITES_TO_DETECT 10u
-
-/* The interval for this many writes per timeout, limited to what the disks can sustain. */
-sim_ns writes_interval(const struct scenario *scenario, unsigned per_timeout);
 
 /* A watchdog judges the leader by its writes, so with one they are never rarer than in the
  * scenario. 0 stands for no writes. */

@@ -253,8 +253,7 @@ static bool run_test(struct adviser *a, struct candidate_test *test, struct fail
         return true;
     }
     /* The table's estimate is that of `run`, unless one of them has other faults or writes. */
-    const bool shares_rate = file_of(a) == a->scenario && !scenario_lacks_writes(a->scenario)
-                             && !t->bench.symptoms.goals.need_writes;
+    const bool shares_rate = file_of(a) == a->scenario && !t->bench.symptoms.goals.need_writes;
     struct progress *progress = a->request.table.progress;
     const struct test_request request
         = {test->scenario, a->request.table.jobs, progress != NULL && !progress->hidden,
