@@ -163,21 +163,19 @@ static bool expects_downtime(const struct checks *c, uint32_t variant)
     return expects;
 }
 
-/* The estimate has its own runs, in which rare stalls do occur. */
-static bool has_only_rates(const struct checks *c, uint32_t variant)
+static bool has_estimate(const struct objective_verdicts *objectives)
 {
-    const struct objective_verdicts *own = &c->objectives[variant];
-    bool all_are = !c->rules.is_compared && c->variants[variant].ledger->goal_count == 0;
-    for (size_t i = 0; i < own->count; i++)
-        all_are &= own->all[i].is_of_estimate && !own->all[i].is_joined;
-    return all_are;
+    bool has = false;
+    for (size_t i = 0; i < objectives->count; i++)
+        has |= objectives->all[i].is_of_estimate;
+    return has;
 }
 
 static bool has_gaps(const struct checks *c, uint32_t variant)
 {
     struct untested u = c->variants[variant].ledger->untested;
-    if (has_only_rates(c, variant))
-        return configuration_note_exists(&u.configuration);
+    if (has_estimate(&c->objectives[variant]))
+        untested_drop_rare_stalls(&u);
     if (u.open + u.never_led > 0 && expects_downtime(c, variant))
         untested_drop_downtime(&u);
     if (c->rules.lacks_variants || c->rules.is_shard)
