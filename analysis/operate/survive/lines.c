@@ -263,6 +263,9 @@ struct advice_lines survey_lines(const struct survey *survey, const char *doubt)
         && has_any_fault(survey->adviser->request.table.scenario))
         advice_add_line(&lines, "Untried",
                         "the scenario's own faults; `conclave review` runs them");
+    if (survey->adviser->omits_rate_objective)
+        advice_add_line(&lines, "Untried",
+                        "the objective on false failovers; `conclave run` tests it");
     if (survey->adviser->budget.untried != 0)
         adviser_add_budget_hint(&lines, survey->adviser);
     adviser_add_additions(&lines, survey->adviser);
