@@ -23,6 +23,13 @@ bool is_lost(struct slice text)
     return begins_with_error_value(text);
 }
 
+bool has_digit(struct slice text)
+{
+    while (text.length > 0 && !begins_with_digit(text))
+        text = behind(text, 1);
+    return text.length > 0;
+}
+
 static struct slice behind_digits(struct slice text)
 {
     while (begins_with_digit(text))

@@ -9,6 +9,8 @@
 #define STATUS_COLUMNS_MAX 64u
 #define MILLION 1000000
 
+static const char *const no[] = {"false", "f", "no", "0", NULL};
+
 /* ---- Columns --------------------------------------------------------------------------------- */
 
 static bool names_percent(struct slice name)
@@ -30,8 +32,14 @@ static unsigned rank_as_loss(struct slice name)
 
 static bool names_timeouts(struct slice name)
 {
-    static const char *const words[] = {"timeout", "timed", "timedout", NULL};
+    static const char *const words[] = {"timeout", "timed", "timedout", "failed", NULL};
     return has_any_word(name, words) && unit_in_name(name) == NULL;
+}
+
+static bool names_success(struct slice name)
+{
+    static const char *const words[] = {"success", "successful", "succeeded", NULL};
+    return has_any_word(name, words) || is_word(name, "ok");
 }
 
 struct outcome_columns outcome_columns_of(const struct text_table *t, uint32_t times)
@@ -48,6 +56,8 @@ struct outcome_columns outcome_columns_of(const struct text_table *t, uint32_t t
             c.statuses |= UINT64_C(1) << column;
         if (column < STATUS_COLUMNS_MAX && names_timeouts(name))
             c.timeouts |= UINT64_C(1) << column;
+        if (column < STATUS_COLUMNS_MAX && names_success(name))
+            c.successes |= UINT64_C(1) << column;
         if (rank_as_loss(name) > best) {
             best = rank_as_loss(name);
             c.loss = column;
@@ -63,8 +73,23 @@ static bool says_no_answer(struct slice cell)
 {
     static const char *const words[]
         = {"timeout", "timed", "timedout", "etimedout", "lost", "unreachable", NULL};
-    static const char *const phrases[] = {"no reply", "no answer", "no response", "time out", NULL};
-    return has_any_word(cell, words) || is_any_word(cell, phrases);
+    static const char *const phrases[]
+        = {"no reply", "no answer", "no response", "time out", "fail", "failed", "failure", NULL};
+    struct slice rest = cell;
+    return is_any_word(cell, phrases)
+           || (has_any_word(cell, words) && !names_success(next_letters(&rest)));
+}
+
+/* `no timeout`, `1 of 5 lost` and `timeout=5s` have such words, too. */
+static bool can_deny_it(struct slice cell)
+{
+    static const char *const denials[] = {"no", "not", "never", "without", "false", NULL};
+    static const char *const timeouts[] = {"timeout", "timed", "timedout", NULL};
+    static const char *const lost[] = {"lost", NULL};
+    if (has_any_word(cell, lost))
+        return has_any_word(cell, denials) || has_digit(cell);
+    return has_any_word(cell, timeouts)
+           && (has_any_word(cell, denials) || slice_begins(cell, "0 ") || has(cell, "timeout="));
 }
 
 /* An answer such as `error` has a real time, too. So these cells count only beside a 0. */
@@ -72,7 +97,6 @@ static bool says_failure(struct slice name, struct slice cell)
 {
     static const char *const failures[] = {"fail", "failed", "failure", "error", NULL};
     static const char *const successes[] = {"success", "ok", "received", NULL};
-    static const char *const no[] = {"false", "f", "no", "0", NULL};
     static const char *const yes[] = {"true", "t", "yes", "1", NULL};
     if (is_any_word(cell, no))
         return has_any_word(name, successes);
@@ -92,16 +116,21 @@ static bool can_be_placeholder(struct slice time)
     return number.negative || (number.whole == 0 && number.fraction == 0);
 }
 
+/* *is_clear becomes false if a status can also mean the opposite. */
 static bool is_answered(const struct text_table *t, const struct outcome_columns *c,
-                        struct slice row, bool lacks_time)
+                        struct slice row, bool lacks_time, bool *is_clear)
 {
     struct slice names = t->heading.text;
     static const char *const yes[] = {"true", "t", "yes", NULL}; /* 1 can be the timeout itself */
-    const bool can_tell = lacks_time || (c->statuses | c->timeouts) != 0;
+    const bool can_tell = lacks_time || (c->statuses | c->timeouts | c->successes) != 0;
     for (uint32_t column = 0; row.text != NULL && can_tell; column++) {
         const struct slice cell = table_take_cell(&row, t->separator);
         const uint64_t bit = column < STATUS_COLUMNS_MAX ? UINT64_C(1) << column : 0;
-        if ((c->statuses & bit) != 0 && says_no_answer(cell))
+        if ((c->statuses & bit) != 0 && says_no_answer(cell)) {
+            *is_clear = lacks_time || !can_deny_it(cell);
+            return false;
+        }
+        if ((c->successes & bit) != 0 && is_any_word(cell, no))
             return false;
         if ((c->timeouts & bit) != 0 && is_any_word(cell, yes))
             return false;
@@ -147,7 +176,11 @@ bool read_outcome(struct samples *s, const struct text_table *t, const struct ou
                   struct slice row, struct outcome *into)
 {
     const bool lacks_time = can_be_placeholder(table_cell(row, t->separator, c->times));
-    *into = (struct outcome){is_answered(t, c, row, lacks_time), NAN};
+    bool is_clear = true;
+    *into = (struct outcome){is_answered(t, c, row, lacks_time, &is_clear), NAN};
+    if (!is_clear)
+        return refuse_line(s, "write `ok` or `timeout` there, or remove the column",
+                           "has a status that does not clearly say whether an answer came");
     if (c->loss < t->column_count
         && !read_share(s, table_cell(row, t->separator, c->loss), c->is_percent,
                        lacks_time || !into->is_answered, &into->loss))

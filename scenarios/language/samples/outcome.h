@@ -7,10 +7,10 @@
 
 struct outcome_columns {
     uint32_t times;
-    uint32_t loss;     /* the number of columns if there is none */
-    bool is_percent;   /* the name of that column says so */
-    uint64_t statuses; /* a bit for each column with a name like `status` */
-    uint64_t timeouts; /* the same for `timed_out` */
+    uint32_t loss;                /* the number of columns if there is none */
+    bool is_percent;              /* the name of that column says so */
+    uint64_t statuses;            /* a bit for each column with a name like `status` */
+    uint64_t timeouts, successes; /* the same for `timed_out` and `success` */
 };
 
 struct outcome {

@@ -255,19 +255,24 @@ static bool names_ping(struct slice text)
 }
 
 /* For times that count as one-way only because nothing says otherwise. A comment is free text, so
- * it cannot halve them; but ignoring it could double the latency. */
+ * it cannot halve them; but ignoring it could double the latency. `ping` can also name a host. */
 static bool check_comments(struct samples *s, const struct text_table *t)
 {
     const char *next = t->start;
+    bool mentions_ping = false;
     for (s->line = 1; s->line < t->first_row.number; s->line++) {
         const struct slice line = next_line(&next, t->first_row.end);
-        const bool is_of_trips
-            = names_round_trip(line) || (names_ping(line) && !table_has_line(&t->heading));
-        if (s->line != t->heading.number && is_of_trips && !names_one_way(line)
-            && !names_half(line))
+        if (s->line == t->heading.number || names_one_way(line) || names_half(line))
+            continue;
+        if (names_round_trip(line))
             return refuse_line(s, "name the times `rtt_ms` or `one_way_ms` in a heading",
                                "speaks of round trips, but no heading does");
+        mentions_ping |= names_ping(line);
     }
+    if (mentions_ping && !table_has_line(&t->heading))
+        note_about_file(s->reader, s->at, s->path,
+                        "a comment mentions ping, but the times are not halved; if they are round "
+                        "trips, add the heading `rtt_ms`");
     return true;
 }
 
@@ -426,13 +431,6 @@ static bool is_last_row(const struct text_table *t, struct table_line row)
         if (table_row_fits(t, row.text) && table_has_number(row.text, t->separator))
             return false;
     return true;
-}
-
-static bool has_digit(struct slice text)
-{
-    while (text.length > 0 && !begins_with_digit(text))
-        text = behind(text, 1);
-    return text.length > 0;
 }
 
 static bool refuse_total(struct samples *s)
