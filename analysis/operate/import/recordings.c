@@ -124,7 +124,7 @@ static bool check_recording(struct cluster *c, const struct import_file *file,
     struct stall_file stalls;
     struct file_error error;
     if (!stalls_read(&c->arena, (struct slice){file->text, file->length}, &stalls, &error))
-        return cluster_refuse(c, &(struct item){.file = file, .line = error.line}, NULL, "%s",
+        return cluster_refuse(c, &(struct item){.file = file, .line = error.line}, error.hint, "%s",
                               file_error_sentence(&c->arena, &error));
     if (stalls.end - stalls.begin > into->recorded)
         into->recorded = stalls.end - stalls.begin;

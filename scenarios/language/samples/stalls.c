@@ -79,7 +79,9 @@ static bool read_lines(struct slice text, struct stall_file *f, struct file_erro
         if (is_word(line, STALLS_HEADING))
             has_heading = true;
         else if (!has_heading) /* the file is of another kind, and can hold secrets */
-            return refuse(error, heading, "must be the first line, as `conclave probe` writes it");
+            return check_no_gc_log(text, error)
+                   && refuse(error, heading,
+                             "must be the first line, as `conclave probe` writes it");
         else if (!read_line(&r, line))
             return false;
     }
@@ -126,7 +128,7 @@ static const void *read_table(struct reader *r, const struct table_reading *how,
     if (file == NULL || stalls_read(r->arena, text, file, &error))
         return file;
     if (error.what != NULL)
-        complain(r, how->at, NULL, "%.200s, line %u: %s", how->path, error.line,
+        complain(r, how->at, error.hint, "%.200s, line %u: %s", how->path, error.line,
                  file_error_sentence(r->arena, &error));
     return NULL;
 }

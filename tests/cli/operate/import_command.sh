@@ -55,6 +55,9 @@ done
 
 # Real etcd with these stalls lost 1 leader with 100/1000 ms, 2 with 50/500 and 10 with 15/150. Its m1 was made leader every 65 s.
 echo 'initial-cluster: m1=http://a:1,m2=http://b:1,m3=http://c:1' >etcd.yml
+echo '[1.5s][info][gc] GC(1) Pause Young 9M->3M(20M) 40.000ms' >gc.log
+refuses "gc.log:1: this line belongs to a JVM's GC log" import etcd.yml --stalls gc.log
+says pauses.txt
 ends_with 2 import etcd.yml --stalls "$measured/m1-stalls.csv"
 grep -q 'add `-o FILE.yaml`' err || fail "standard output names a file that the scenario cannot read"
 ends_with 2 import etcd.yml --stalls "m4=$measured/m1-stalls.csv" -o mine.yaml
