@@ -78,6 +78,7 @@ static void add_host(struct arena *arena, const struct round_trips *first,
             ARRAY_APPEND(arena, sum.times, sum.count, t->halves[i]);
         sent += t->sent;
         lost += t->lost;
+        into->skipped += t->skipped;
         sum.doubt = sum.doubt != NULL ? sum.doubt : doubts[t->source];
     }
     sum.sent = (uint32_t) fmin(sent, UINT32_MAX);

@@ -76,13 +76,15 @@ static void describe_all(struct arena *arena, const struct measurements *m,
         if (m->list[i].count > 0)
             memcpy(times + at, m->list[i].times, m->list[i].count * sizeof *times);
         at += m->list[i].count;
-        if (m->list[i].count > 0 && !isnan(m->list[i].lost)) {
+        if (!isnan(m->list[i].lost)) {
             lost += m->list[i].lost;
             known++;
         }
     }
     times_sort(times, count);
-    describe(arena, times, (uint32_t) count, known > 0 ? lost / (double) known : 0, into);
+    lost = known > 0 ? lost / (double) known : 0;
+    describe(arena, times, (uint32_t) count, m->is_one_way ? loss_of_round_trips(lost) : lost,
+             into);
 }
 
 /* ---- Members ------------------------------------------------------------------------------- */
@@ -349,6 +351,7 @@ static void match_cells(struct cluster *c, const struct measurements *m, struct 
             struct pair *pair = find_pair(&c->arena, s, from, to);
             cells = m->is_one_way && from != pair->from ? &pair->back : &pair->forth;
         }
+        cells->is_one_way = m->is_one_way;
         ARRAY_APPEND(&c->arena, cells->list, cells->count, *one);
     }
 }
@@ -427,6 +430,9 @@ bool ping_read(struct cluster *cluster, const struct import_file *file, struct p
                         asked ? "no host answered" : "the file has no round trips");
         return false;
     }
+    if (m.skipped > 0)
+        cluster_note(cluster, &(struct item){.file = file}, SKIPPED_SAMPLES, m.skipped,
+                     m.skipped + (uint32_t) times);
     into->links = arena_array(arena, m.count + GUESSED_NODES_MAX * GUESSED_NODES_MAX / 2,
                               sizeof *into->links);
     into->regions = arena_array(arena, 2 * (size_t) m.count, sizeof *into->regions);

@@ -11,7 +11,7 @@ struct measured {
     const char *address; /* the address behind the name; or "" */
     int64_t *times;      /* one-way latencies in ns, sorted */
     uint32_t count;
-    double lost; /* share of the round trips; NAN: unknown */
+    double lost; /* share of the round trips, or of the packets in a one-way table; NAN: unknown */
     unsigned line;
     uint32_t sent;     /* 0: unknown */
     const char *doubt; /* why the times are not the measured ones; or NULL */
@@ -21,6 +21,7 @@ struct measurements {
     const struct import_file *file;
     struct measured *list;
     uint32_t count;
+    uint32_t skipped; /* rows without a time */
     bool table; /* between sites, and not from one machine */
     bool is_one_way;    /* the times of a table belong to one direction */
     const char **sites; /* the different names in a table */

@@ -313,11 +313,14 @@ static bool read_name_of_times(struct site_table *s, struct slice name)
     return read_heading(&s->times, name) && check_titles(&s->times, &s->table, name);
 }
 
-/* `loss` is NAN if the table does not tell. */
+/* `loss` is NAN if the table does not tell. An empty cell with a loss is a lost probe. */
 static bool add_round_trip(struct site_table *s, const char *from, const char *to,
                            struct slice cell, uint32_t column, double loss)
 {
     struct arena *arena = &s->cluster->arena;
+    struct measured one = {from, to, "", .lost = loss, .line = s->times.line};
+    if (is_empty(cell) && loss > 0)
+        ARRAY_APPEND(arena, s->into->list, s->into->count, one);
     if (is_empty(cell))
         return true;
     if (!check_bytes(&s->times, cell) || !check_bytes(&s->times, (struct slice){from, strlen(from)})
@@ -329,11 +332,8 @@ static bool add_round_trip(struct site_table *s, const char *from, const char *t
     s->times.count = 0;
     if (!read_value(&s->times, cell))
         return false;
-    int64_t *time = arena_take(arena, sizeof *time);
-    *time = s->times.is_one_way ? s->times.table[0] : s->times.table[0] / 2;
-    const double lost = s->times.is_one_way ? loss_of_round_trips(loss) : loss;
-    const struct measured one
-        = {from, to, "", time, .count = 1, .lost = lost, .line = s->times.line};
+    one.times = arena_take(arena, sizeof *one.times);
+    one.times[one.count++] = s->times.is_one_way ? s->times.table[0] : s->times.table[0] / 2;
     ARRAY_APPEND(arena, s->into->list, s->into->count, one);
     return true;
 }
@@ -342,6 +342,30 @@ static bool add_round_trip(struct site_table *s, const char *from, const char *t
 static bool is_caption(const struct text_table *t, struct slice line)
 {
     return counts_of(line, t->separator).times == 0 && !has_column(t, cell_at(t, line, 0));
+}
+
+static uint32_t *answers_of(struct site_table *s, struct distinct *pairs, const struct measured *m)
+{
+    const bool turns = !s->times.is_one_way && strcmp(m->from, m->to) > 0;
+    const char *key = arena_format(&s->cluster->arena, "%s\n%s", turns ? m->to : m->from,
+                                   turns ? m->from : m->to);
+    return &distinct_entry(pairs, key, strlen(key))->value;
+}
+
+/* A pair with only lost probes would get the latency inside a site. */
+static bool check_answers(struct site_table *s)
+{
+    const struct measured *end = s->into->list + s->into->count, *m;
+    struct distinct pairs = {0};
+    for (m = s->into->list; m < end; m++)
+        *answers_of(s, &pairs, m) += m->count;
+    for (m = s->into->list; m < end && *answers_of(s, &pairs, m) > 0;)
+        m++;
+    distinct_free(&pairs);
+    s->times.line = m < end ? m->line : 0;
+    return m == end
+           || refuse_line(&s->times, "measure it again, or remove its rows",
+                          "has a pair that never answered");
 }
 
 static bool read_pairs(struct site_table *s, struct pair_columns columns)
@@ -362,17 +386,15 @@ static bool read_pairs(struct site_table *s, struct pair_columns columns)
             || !read_outcome(&s->times, t, &outcomes, row.text, &outcome))
             return false;
         const bool has_time = outcome.is_answered && !is_empty(time);
-        if (!has_time && outcome.loss > 0 && !is_same(from, to))
-            return refuse_line(&s->times,
-                               "give each pair one row with its time and its loss; remove a pair "
-                               "that never answered",
-                               "has a loss, but no round-trip time");
-        if (has_time
-            && !add_round_trip(s, site_of(s, from), site_of(s, to), time, columns.time,
-                               outcome.loss))
+        if (!has_time && is_same(from, to))
+            continue;
+        s->into->skipped += !has_time;
+        if (!add_round_trip(s, site_of(s, from), site_of(s, to),
+                            has_time ? time : behind(time, time.length), columns.time,
+                            outcome.loss))
             return false;
     }
-    return true;
+    return s->into->skipped == 0 || s->into->count == 0 || check_answers(s);
 }
 
 static bool read_plain_pairs(struct site_table *s)

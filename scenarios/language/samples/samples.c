@@ -382,8 +382,7 @@ bool read_samples(struct reader *r, const struct yaml *at, const char *path, str
     }
     *into = (struct measured_times){s.table, s.count, s.has_loss, s.loss};
     if (s.lost_count > 0)
-        note_about_file(r, at, path, "skipped %u of %u samples, which have no time", s.lost_count,
-                        s.lost_count + s.count);
+        note_about_file(r, at, path, SKIPPED_SAMPLES, s.lost_count, s.lost_count + s.count);
     if (s.has_gaps)
         note_about_file(r, at, path,
                         "gaps in the sequence numbers do not count as loss; keep ping's summary, "

@@ -31,6 +31,9 @@ struct measured_times {
 bool read_samples(struct reader *r, const struct yaml *at, const char *path, struct slice text,
                   const struct sample_words *words, struct measured_times *into);
 
+/* The note on rows without an answer. Only a column of losses makes them a packet loss. */
+#define SKIPPED_SAMPLES "skipped %u of %u samples, which have no time"
+
 /* What is wrong with a file. A file of the wrong kind can hold secrets, so `text` is set only if
  * the line or the lines above it have the expected form. */
 struct file_error {
@@ -58,6 +61,7 @@ struct round_trips {
     uint32_t count;
     enum trips_source source;
     double sent, lost; /* probes; `sent` is 0 if the text does not tell */
+    uint32_t skipped;  /* rows of a column that have no time */
 };
 
 /* trips.c: reads the output of ping, fping and mtr, or else a column as read_samples() does, with

@@ -271,6 +271,7 @@ static bool read_column(struct reader *r, struct slice text, struct round_trips 
 {
     struct samples s = {.reader = r, .usual_unit = "ms"};
     (void) read_other_samples(&s, text);
+    into->skipped = s.lost_count;
     if (s.loss_count > 0) {
         const double lost = s.loss_sum / s.loss_count;
         into->sent = s.loss_count;

@@ -165,6 +165,8 @@ Test(ping, the_other_cells_of_a_row_give_its_loss_or_its_timeout)
         {"seq,rtt_ms,loss\n1,2,25%\n", "loss: 13.4%"},
         {"seq,rtt_ms,loss\n1,2,50%\n2,2,\n", "loss: 13.4%"},
         {"from,to,rtt_ms,status\na,b,20,ok\na,b,0,timeout\n", "[n1, n2], latency: 10ms}"},
+        {"from,to,rtt_ms,lost\na,b,,1\na,b,20,0\nb,a,20,0\na,b,20,0\n", "10ms, loss: 13.4%}"},
+        {"from,to,one_way_ms,loss\na,b,9,0\na,b,0,100%\n", "latency: 9ms, loss: 50%}"},
         {"from,to,rtt_ms\na,b,20\nfrom,to,rtt_ms\nb,c,8\n", "[n2, n3], latency: 4ms}"},
     };
     for (size_t k = 0; k < sizeof read / sizeof *read; k++) {
@@ -172,8 +174,18 @@ Test(ping, the_other_cells_of_a_row_give_its_loss_or_its_timeout)
         expect_lines(&i, read[k][1]);
         imported_free(&i);
     }
-    struct imported i = import_measured("from,to,rtt_ms,loss\na,b,20,0\na,b,0,100%\n");
-    expect_refused(&i, "rtt.txt:3: ", "has a loss, but no round-trip time");
+    struct imported i = import_measured("from,to,one_way_ms,loss\na,b,20,0\nb,a,0,100%\n");
+    expect_refused(&i, "rtt.txt:3: ", "never answered");
+}
+
+Test(ping, rows_without_a_time_get_the_note_of_a_file_of_samples)
+{
+    const char *tables[] = {"2\ntimeout\n", "from,to,rtt,note\na,a,,\na,b,2,\na,b,9,timeout\n"};
+    for (size_t k = 0; k < sizeof tables / sizeof *tables; k++) {
+        struct imported i = import_measured(tables[k]);
+        expect_notes(&i, "skipped 1 of 2 samples");
+        imported_free(&i);
+    }
 }
 
 Test(ping, all_rows_of_a_pair_count)
