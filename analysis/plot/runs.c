@@ -119,16 +119,32 @@ static void collect_keys(struct plot_runs *runs)
         }
 }
 
+/* The order of the groups, which after `sweep --replace --variant` is not that of the runs. Groups
+ * share a rank where they can, because runs_next() passes all runs for each rank. */
+static void rank_by_groups(struct plot_runs *runs)
+{
+    const struct run_groups *g = runs->groups;
+    size_t *firsts = arena_array(&runs->arena, g->count + 1, sizeof *firsts);
+    unsigned *ranks = arena_array(&runs->arena, g->count + 1, sizeof *ranks);
+    for (size_t i = g->run_count; i-- > 0;)
+        firsts[g->runs[i].group] = i;
+    for (uint32_t i = 1; i < g->count; i++)
+        runs->last_rank = ranks[i] = ranks[i - 1] + (firsts[i] < firsts[i - 1]);
+    for (struct plot_run *run = runs->runs; run < runs->runs + runs->count; run++)
+        run->rank = run->group == GROUP_NONE ? 0 : ranks[run->group];
+}
+
 /* There are more algorithms than colours. One without a colour of its own takes a free one, and so
  * does each further system with the same algorithm. */
 static void assign_colours(struct plot_runs *runs)
 {
     const char *owners[COLOUR_SERIES] = {0};
+    struct plot_run *run = NULL;
     for (unsigned i = 0; i < 2 * runs->count; i++) {
-        struct plot_run *run = &runs->runs[i % runs->count];
-        if (run > runs->runs && run->algorithm == run[-1].algorithm
-            && run->system == run[-1].system) {
-            run->colour = run[-1].colour;
+        const struct plot_run *last = i == runs->count ? NULL : run;
+        run = runs_next(runs, last);
+        if (last != NULL && run->algorithm == last->algorithm && run->system == last->system) {
+            run->colour = last->colour;
             continue;
         }
         const unsigned look = (unsigned) colour_look_of_algorithm(run->algorithm);
@@ -152,6 +168,7 @@ static void describe(struct plot_runs *runs)
         runs->several_scenarios |= strcmp(a->scenario, b->scenario) != 0;
     }
     collect_keys(runs);
+    rank_by_groups(runs);
     assign_colours(runs);
 }
 
@@ -516,6 +533,7 @@ void runs_order(struct plot_runs *runs, const char *const *variants)
     for (unsigned i = 0; i < runs->count; i++) {
         struct plot_run *run = &runs->runs[i];
         const char *name = run->group == GROUP_NONE ? "" : runs->groups->groups[run->group].name;
+        run->rank = 0;
         for (const char *const *v = variants;
              *v != NULL && strcmp(*v, name) != 0 && strcmp(*v, run->variant) != 0; v++)
             run->rank++;

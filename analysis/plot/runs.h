@@ -25,7 +25,7 @@ struct plot_run {
     unsigned colour; /* of its algorithm, for colour_of_look() */
     unsigned nodes;
     const char *size; /* `nodes` as text */
-    unsigned rank;    /* of its variant among those of --variant */
+    unsigned rank;    /* of its variant among the groups, or those of --variant */
     double duration;  /* in s */
     struct plot_parameter *parameters;
     unsigned parameter_count;

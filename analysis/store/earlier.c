@@ -8,6 +8,7 @@
 #include "analysis/store/election_view.h"
 #include "analysis/store/numbering.h"
 #include "analysis/store/parameter_view.h"
+#include "analysis/store/places.h"
 #include "analysis/store/planned_variants.h"
 
 static const char *const first_definitions[TABLE_COUNT] = {
@@ -145,8 +146,8 @@ char *earlier_additions_sql(int version, const struct names *names)
     if (version >= METRIC_VIEW_SINCE)
         sqlite3_str_appendall(sql, ", 'view " METRIC_VIEW "'");
     if (version >= 4)
-        sqlite3_str_appendall(sql,
-                              ", 'table " NUMBERING_TABLE "', 'table " PLANNED_VARIANTS_TABLE "'");
+        sqlite3_str_appendall(sql, ", 'table " NUMBERING_TABLE "', 'table " PLANNED_VARIANTS_TABLE
+                                   "', 'table " PLACES_TABLE "'");
     for (unsigned i = 0; i < REMOVED_TABLE_COUNT; i++) {
         if (!removed_table_exists(i, version))
             continue;

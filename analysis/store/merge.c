@@ -17,6 +17,7 @@
 #include "analysis/store/identity.h"
 #include "analysis/store/numbering.h"
 #include "analysis/store/path.h"
+#include "analysis/store/places.h"
 #include "analysis/store/planned_variants.h"
 #include "analysis/store/query.h"
 #include "analysis/store/stored_host_files.h"
@@ -446,7 +447,8 @@ static bool copy_runs(struct merge *m, int64_t *runs, struct failure *failure)
     missing_pass(&m->missing, INT64_MAX);
     for (unsigned i = 0; i < m->count; i++)
         if (!stored_recordings_copy(m->sources[i].db, m->db)
-            || !stored_host_files_copy(m->sources[i].db, m->db))
+            || !stored_host_files_copy(m->sources[i].db, m->db)
+            || !places_copy(m->sources[i].db, m->db))
             return fail(m, failure);
     return (rows_flush(&m->rows) || fail(m, failure)) && (is_copy(m) || inputs_agree(m, failure))
            && write_plan(m, failure)

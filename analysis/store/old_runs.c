@@ -9,6 +9,7 @@
 #include "analysis/base/distinct.h"
 #include "analysis/base/phrase.h"
 #include "analysis/store/numbering.h"
+#include "analysis/store/places.h"
 #include "analysis/store/planned_variants.h"
 #include "analysis/store/rows.h"
 #include "analysis/store/sweep_plan.h"
@@ -477,6 +478,8 @@ bool old_runs_delete(const struct old_runs *old)
 {
     struct answer left;
     const char *condition = in_scope(old);
+    if (old->scope->variants.count > 0 && !places_keep(old->db, old->scope, condition))
+        return false;
     return rows_execute(old->db,
                         sqlite3_mprintf("DELETE FROM run WHERE %s; DELETE FROM origin_text"
                                         " WHERE id NOT IN (SELECT text_id FROM origin_of_run);"
@@ -485,5 +488,6 @@ bool old_runs_delete(const struct old_runs *old)
            && ask(old, &left, "SELECT 1 FROM run LIMIT 1")
            && (left.found
                || rows_execute(old->db, sqlite3_mprintf("DROP TABLE IF EXISTS recording_text; DROP "
-                                                        "TABLE IF EXISTS conclave_host_file")));
+                                                        "TABLE IF EXISTS conclave_host_file; DROP "
+                                                        "TABLE IF EXISTS " PLACES_TABLE)));
 }

@@ -8,6 +8,7 @@
 #include "analysis/base/memory.h"
 #include "analysis/store/identity.h"
 #include "analysis/store/numbering.h"
+#include "analysis/store/places.h"
 #include "analysis/store/stored_wording.h"
 #include "analysis/store/sweep_plan.h"
 #include "scenarios/language/diagnostic.h"
@@ -341,6 +342,40 @@ static uint32_t count_kept(const struct run_groups *g, int64_t offset)
     return kept;
 }
 
+struct placed_group {
+    int64_t place;
+    uint32_t number;
+    struct run_group group;
+};
+
+static int by_place(const void *a, const void *b)
+{
+    const struct placed_group *x = a, *y = b;
+    if (x->place != y->place)
+        return x->place < y->place ? -1 : 1;
+    return (x->number > y->number) - (x->number < y->number);
+}
+
+/* Gives replaced variants their earlier places. */
+static bool restore_order(struct database *database, struct run_groups *g, struct failure *failure)
+{
+    struct placed_group *all = arena_array(&g->arena, g->count + 1, sizeof *all);
+    uint32_t *numbers = arena_array(&g->arena, g->count + 1, sizeof *numbers);
+    for (uint32_t i = 0; i < g->count; i++) {
+        all[i] = (struct placed_group){.number = i, .group = g->groups[i]};
+        if (!place_read(database, g->groups[i].texts[GROUP_VARIANT], &all[i].place))
+            return failure_set(failure, "cannot read the order of the variants");
+    }
+    qsort(all, g->count, sizeof *all, by_place);
+    for (uint32_t i = 0; i < g->count; i++) {
+        g->groups[i] = all[i].group;
+        numbers[all[i].number] = i;
+    }
+    for (size_t i = 0; i < g->run_count; i++)
+        g->runs[i].group = numbers[g->runs[i].group];
+    return true;
+}
+
 bool groups_read(struct database *database, const char *const *wanted, struct run_groups *g,
                  struct failure *failure)
 {
@@ -353,7 +388,10 @@ bool groups_read(struct database *database, const char *const *wanted, struct ru
     remove_duplicates(g);
     const bool are_of_one_sweep
         = plan.variant_count > 0 && plan.variant_count + count_kept(g, offset) == g->count;
-    groups_name(g, are_of_one_sweep && have_distinct_variants(g));
+    const bool are_distinct = have_distinct_variants(g);
+    if (offset > 0 && are_distinct && !restore_order(database, g, failure))
+        return false;
+    groups_name(g, are_of_one_sweep && are_distinct);
     const bool chooses = wanted != NULL && *wanted != NULL && g->count > 0;
     if (!chooses)
         remove_proofs(g);

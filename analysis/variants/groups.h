@@ -58,7 +58,7 @@ struct run_group {
 struct run_groups {
     struct grouped_run *runs; /* the runs that count, by ascending id */
     size_t run_count;
-    struct run_group *groups; /* in the order of their first runs */
+    struct run_group *groups; /* in the order of their first runs, or of store/places.h */
     uint32_t count;
     const char *shared;     /* what the short names leave out, for a heading; or "" */
     uint64_t twice;         /* number of ignored runs in all groups */

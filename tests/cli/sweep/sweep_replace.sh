@@ -71,16 +71,30 @@ ends_with 0 merge copy.db x.db
 omits conclave_
 ids copy.db 'a|15|18 a, five|5|8 b|9|12'
 
-# The variants of several files keep their names, also after a second replacement.
+# A plot keeps its order, too.
+drawn() { "$conclave" plot "$1" --kind downtime --terminal --csv drawn.csv >/dev/null 2>&1 && cut -d'"' -f2 drawn.csv | uniq; }
+sed '$a faults: [{at: 500ms, crash: leader}]' s.yaml >crash.yaml
+ends_with 0 sweep crash.yaml --runs 2 --db crash.db
+drawn crash.db >first-plot
+ends_with 0 sweep crash.yaml --runs 2 --db crash.db --replace --variant a
+drawn crash.db | cmp - first-plot || fail "the replaced variant moves in a plot"
+
+# The variants of several files keep their names and places, also after a second replacement.
 for name in raft bully lease; do echo "{duration: 1s, cluster: {nodes: 3}, algorithm: $name}" >$name.yaml; done
 files=(sweep raft.yaml bully.yaml lease.yaml --runs 2 --db files.db)
-names() { "$conclave" compare files.db --metric elections --json | grep -o '"variant": "[^"]*"' | sort -u; }
+names() { "$conclave" compare "${1:-files.db}" --metric elections --json | grep -o '"variant": "[^"]*"' | uniq; }
 ends_with 0 "${files[@]}"
 names >first-names
 for name in raft bully; do
     ends_with 0 "${files[@]}" --replace --variant $name
-    names | cmp - first-names || fail "replacing $name renames the variants"
+    names | cmp - first-names || fail "replacing $name renames or moves the variants"
 done
+ends_with 0 merge moved.db files.db
+names moved.db | cmp - first-names || fail "a copy moves the variants"
+ends_with 0 "${files[@]}" --replace --variant bully --vary network.latency=1ms,2ms
+[ "$(names | cut -d'"' -f4 | cut -d, -f1 | head -4 | xargs)" = 'raft bully bully lease' ] || fail "the values of --vary do not take the place of their variant"
+ends_with 0 sweep lease.yaml bully.yaml raft.yaml --runs 2 --db files.db --replace
+[ "$(names | head -1)" = '"variant": "lease"' ] || fail "a whole replacement keeps the old order"
 # A run of another scenario is no part of that sweep.
 ends_with 0 run s.yaml --variant b --db files.db
 ends_with 0,1 compare files.db --metric elections --json
