@@ -201,7 +201,17 @@ static const char *unmet_words(struct advice_table *t, uint64_t unmet)
                       : arena_format(&t->arena, "fixes %s", findings_words(t, unmet));
 }
 
-/* "" unless even the longest timeout that was estimated has too many false failovers. */
+/* "" unless the rate has ruled out a shorter timeout, which a goal may call for. */
+static const char *rate_of_shorter(const struct advice_table *t)
+{
+    for (const struct candidate *c = t->present; c != NULL; c = c->next)
+        if (candidate_shortens_timeout(t, c) && candidate_fails_rate(t, c))
+            return "; shorter timeouts have too many false failovers, unless an objective allows "
+                   "them";
+    return "";
+}
+
+/* If even the longest timeout that was estimated has too many false failovers, this says so. */
 static const char *rate_of_longest(struct advice_table *t, uint64_t unmet)
 {
     const struct candidate *longest = t->present;
@@ -209,7 +219,7 @@ static const char *rate_of_longest(struct advice_table *t, uint64_t unmet)
         if (c->adjustment_count == 1 && candidate_has_rate(c) && c->pace.size > longest->pace.size)
             longest = c;
     if (!rates_are_among(t, unmet) || longest == t->present || !candidate_fails_rate(t, longest))
-        return "";
+        return rate_of_shorter(t);
     return arena_format(&t->arena, "; %s still has %s", candidate_name(t, longest),
                         rate_words(&longest->pace.rate).text);
 }

@@ -199,9 +199,18 @@ static bool confirm_new_problems(struct search *s, struct candidate *candidate, 
 
 /* ---- The best candidate ---------------------------------------------------------------------- */
 
+/* If the present timeout is too short, a few events usually rule out a shorter one. */
+static bool is_likely_too_short(const struct advice_table *t, const struct candidate *candidate)
+{
+    return candidate_shortens_timeout(t, candidate) && candidate_fails_rate(t, t->present)
+           && !candidate_has_depth(candidate, COLUMN_RATE, DEPTH_SAMPLE) && !rates_are_spent(t);
+}
+
 static bool advance(struct search *s, struct entry *e)
 {
-    struct stage stage = s->stages[e->stage++];
+    const bool rate_comes_first = e->stage > 0 && is_likely_too_short(s->table, e->candidate);
+    struct stage stage
+        = rate_comes_first ? (struct stage){.column = COLUMN_RATE} : s->stages[e->stage++];
     /* Aim: no advice shortens a timeout to one that fails. */
     if (stage.column == COLUMN_RATE && candidate_must_pass(s->table, e->candidate))
         stage.depth = DEPTH_SAMPLE;
