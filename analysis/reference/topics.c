@@ -217,7 +217,8 @@ static const struct topic topics[] = {
      "gaps, "
      "there can be twice as many as the extra stalls show. Only the plain runs, a few "
      "days, test a little loss. A recording shows nothing beyond its span. etcd keeps its drawn "
-     "timeouts until an election, so a fresh cluster can have more than the rate. Faults with `when`, `chaos`, endless partitions, "
+     "timeouts until an election, so a fresh cluster can have more than the rate. Faults "
+     "with `when`, `chaos`, endless partitions, "
      "changes of members, and combinations of one-time faults have no rate. If your own runs have "
      "far more false failovers than the estimate allows, the choice says so, and an objective is "
      "not tested.\n",

@@ -52,7 +52,7 @@ sim_ns extension_end(const struct late_effects *late, const struct run_record *a
 /* Whether the look ahead has found nothing after the end that a metric of safety counts. */
 bool extension_is_clean(const struct run_record *ahead);
 
-/* Whether a fault_row with this `spec` is of an entry of `faults` or `steps` that does not recur. */
+/* Whether a fault_row with this `spec` is of a one-time entry of `faults` or `steps`. */
 bool spec_is_one_time(const struct scenario *s, uint32_t spec);
 
 #endif
