@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/adviser/rates.h"
 #include "analysis/adviser/testbed/work.h"
 #include "analysis/adviser/thresholds.h"
 #include "analysis/base/array.h"
@@ -118,8 +119,10 @@ static struct adjustment adjustment_to_value(struct advice_table *t,
     struct fix fix = value_range_fix(l, range, size, start != range->present, &t->arena);
     if (is_main && size > range->present && scenario_loses_datagrams(t->bench.scenario))
         fix_keep_heartbeat(&fix, t->bench.scenario, &t->arena);
+    const bool starts_below = is_main && rates_lowest_timeout(t) < range->low;
+    const double origin = starts_below ? rates_lowest_timeout(t) : start;
     return (struct adjustment){fix,
-                               1 + (start > 0 ? fabs(log2(size / start)) : 0),
+                               1 + (origin > 0 ? fabs(log2(size / origin)) : 0),
                                range,
                                size,
                                .is_main = is_main,
@@ -167,7 +170,7 @@ static void add_main_range(struct advice_table *t, struct reach reach)
 {
     const struct value_ranges *l = &t->bench.ranges;
     const struct value_range *main = &l->all[0];
-    double low = reach.is_short ? main->low / MUCH : main->low, high = main->high;
+    double low = reach.is_short ? main->low / MUCH : rates_lowest_timeout(t), high = main->high;
     if (!reach.is_shorter && !value_ranges_is_absurd(l, main->present))
         low = main->present;
     /* A timeout that is off tolerates every stall, so --ride-out only fails once it is on. */

@@ -83,6 +83,15 @@ bool rates_are_spent(const struct advice_table *t)
     return t->bench.rate_events > RATE_BUDGETS * t->bench.budget->total;
 }
 
+double rates_lowest_timeout(const struct advice_table *t)
+{
+    const struct value_ranges *ranges = &t->bench.ranges;
+    const bool rate_decides = ranges->has_stalls && candidate_fails_rate(t, t->present);
+    const double usual = ranges->all[0].low;
+    return rate_decides ? fmin(fmax(ranges->all[0].present, value_ranges_floor(ranges)), usual)
+                        : usual;
+}
+
 bool candidate_has_rate(const struct candidate *candidate)
 {
     return rate_is_known(&candidate->pace.rate) && !candidate->pace.rate.is_undisturbed;

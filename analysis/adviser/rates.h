@@ -27,6 +27,10 @@ bool rates_find_shortest(struct advice_table *table, struct candidate **shortest
 bool rates_are_among(const struct advice_table *table, uint64_t findings);
 /* Whether the estimates have had their part of the work. */
 bool rates_are_spent(const struct advice_table *table);
+/* The lowest main timeout that advice may choose without a goal: the start of the sensible range.
+ * But if stalls make an even shorter one fail, the rate decides among all longer ones that are not
+ * absurd, as it does in a sweep. */
+double rates_lowest_timeout(const struct advice_table *table);
 
 /* Whether the candidate has a rate that is worth showing. */
 bool candidate_has_rate(const struct candidate *candidate);

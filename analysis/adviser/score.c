@@ -97,7 +97,8 @@ bool rule_leaves_range(const struct advice_table *t, const struct candidate *can
 {
     const struct value_range *main = t->bench.ranges.all;
     const double size = candidate->pace.size;
-    const bool is_inside = size >= main->low && !value_ranges_is_above(&t->bench.ranges, size);
+    const bool is_inside
+        = size >= rates_lowest_timeout(t) && !value_ranges_is_above(&t->bench.ranges, size);
     const bool is_chosen_by_user = size == main->present || t->bench.ranges.is_limited;
     return size != 0 && !is_inside && !is_chosen_by_user;
 }

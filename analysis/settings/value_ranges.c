@@ -253,11 +253,15 @@ bool value_ranges_is_above(const struct value_ranges *ranges, double timeout)
     return timeout > ranges->all[0].high && !ranges->has_stalls;
 }
 
+double value_ranges_floor(const struct value_ranges *ranges)
+{
+    return ranges->all[0].low / FAR_BELOW_FACTOR;
+}
+
 bool value_ranges_is_absurd(const struct value_ranges *ranges, double timeout)
 {
     sim_assert(ranges->count > 0);
-    return timeout < ranges->all[0].low / FAR_BELOW_FACTOR
-           || value_ranges_is_above(ranges, timeout);
+    return timeout < value_ranges_floor(ranges) || value_ranges_is_above(ranges, timeout);
 }
 
 bool value_ranges_have_absurd(const struct value_ranges *ranges, const struct scenario *s)

@@ -45,6 +45,8 @@ double value_ranges_timeout(const struct value_ranges *ranges, const struct scen
 /* Whether a main timeout is above the sensible range, or far below it. A timeout that is only a
  * little short is not absurd, because good machines allow it. */
 bool value_ranges_is_absurd(const struct value_ranges *ranges, double timeout);
+/* The lowest main timeout that is not absurd. */
+double value_ranges_floor(const struct value_ranges *ranges);
 /* Whether the timeout of any node of the scenario is absurd. */
 bool value_ranges_have_absurd(const struct value_ranges *ranges, const struct scenario *scenario);
 /* Whether a setting that must be a small share of the timeout is more than half of it,

@@ -28,6 +28,10 @@ holds "NOT j ->> 'found' AND j -> 'cures' NOT GLOB '*\"[234]s\"*'"
 ends_with 0 survive a.yaml --set failure_timeout=20s
 omits '^(Fix|Trade|Helps) '
 
+# The rate also decides below the vendors' range, which begins at 5 s for a lock.
+tune "algorithm: lock, failure_timeout: 1s, workload: {guard: fencing}, hiccups: [{pause: all, every: exponential(5m), for: 1s..1.5s}]"
+holds "$(chosen failure_timeout) < 5"
+
 # A single stall counts as daily, and `why` has a fix for it, even beyond the usual range.
 echo "{duration: 2m, cluster: {nodes: 3}, $raft, failure_timeout: 3s, faults: [{at: 30s, for: 7s, pause: leader}]}" >a.yaml
 ends_with 0 why a.yaml --seed 1 --json
