@@ -254,25 +254,28 @@ static bool names_ping(struct slice text)
     return has_any_word(text, ping);
 }
 
+/* As a word of its own, and not in the name of a host such as `ping-01`. */
+static bool mentions_ping(struct slice line)
+{
+    for (struct slice word; (word = next_word(&line)).length > 0;)
+        if (names_ping(word) && !has(word, "-") && !has_digit(word))
+            return true;
+    return false;
+}
+
 /* For times that count as one-way only because nothing says otherwise. A comment is free text, so
- * it cannot halve them; but ignoring it could double the latency. `ping` can also name a host. */
+ * it cannot halve them; but ignoring it could double the latency. */
 static bool check_comments(struct samples *s, const struct text_table *t)
 {
     const char *next = t->start;
-    bool mentions_ping = false;
     for (s->line = 1; s->line < t->first_row.number; s->line++) {
         const struct slice line = next_line(&next, t->first_row.end);
         if (s->line == t->heading.number || names_one_way(line) || names_half(line))
             continue;
-        if (names_round_trip(line))
+        if (names_round_trip(line) || (mentions_ping(line) && !table_has_line(&t->heading)))
             return refuse_line(s, "name the times `rtt_ms` or `one_way_ms` in a heading",
                                "speaks of round trips, but no heading does");
-        mentions_ping |= names_ping(line);
     }
-    if (mentions_ping && !table_has_line(&t->heading))
-        note_about_file(s->reader, s->at, s->path,
-                        "a comment mentions ping, but the times are not halved; if they are round "
-                        "trips, add the heading `rtt_ms`");
     return true;
 }
 

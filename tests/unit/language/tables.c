@@ -76,6 +76,7 @@ Test(tables, a_refusal_names_the_true_cause)
 {
     static const char *const cases[][2] = {
         {"# RTT from Berlin to Paris\n20\n", "line 1: this line speaks of round trips"},
+        {"# ping from Berlin to Paris\n20\n", "line 1: this line speaks of round trips"},
         {"# rtt_ms\n20\n# rtt_us\n20\n", "line 3: this line is a second heading"},
         {"rtt_ms\n20\nrtt_us\n20\n", "line 3: this line is a second heading"},
         {"seq,rtt_ms\n1,20\nseq,rtt_us\n1,20\n", "line 3: this line is a second heading"},
