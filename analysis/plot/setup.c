@@ -184,6 +184,11 @@ const char *setup_capitalised(struct arena *arena, const char *clause)
     return clause;
 }
 
+static bool has_hiccups(const struct common *c)
+{
+    return c->brief.hiccups != NULL && *c->brief.hiccups != '\0';
+}
+
 /* NULL: they differ, which the names of the variants show. */
 static const char *faults_clause(struct arena *arena, const struct common *c)
 {
@@ -201,9 +206,8 @@ static const char *faults_clause(struct arena *arena, const struct common *c)
     const char *clause = "each run has one failure";
     if (c->lone != NULL && strlen(c->lone) <= LONE_BYTES)
         clause = arena_format(arena, "%s:%s", clause, c->lone + 1);
-    const bool has_hiccups = c->brief.hiccups != NULL && *c->brief.hiccups != '\0';
-    return has_hiccups ? arena_format(arena, "%s. In all runs, %s", clause, c->brief.hiccups)
-                       : clause;
+    return has_hiccups(c) ? arena_format(arena, "%s. In all runs, %s", clause, c->brief.hiccups)
+                          : clause;
 }
 
 /* "100 runs of 60 s per variant" */
@@ -391,7 +395,9 @@ static void write_setups(struct chart *chart, const struct common *c, const char
         facts = with_item(arena, facts, c->brief.facts[main_facts[i]]);
     facts = with_item(arena, facts, runs);
     const char *least = with_item(arena, name, runs);
-    const char *whole = c->are_lone ? "each run has one failure" : faults_clause(arena, c);
+    const char *lone
+        = has_hiccups(c) ? "each run has one failure, with stalls" : "each run has one failure";
+    const char *whole = c->are_lone ? lone : faults_clause(arena, c);
     const char *brief = c->brief.faults[BRIEF_FORMS - 1];
     if (tells_faults && whole != NULL) {
         brief = brief != NULL && *brief != '\0' && !c->is_drawn

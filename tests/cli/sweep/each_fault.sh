@@ -128,6 +128,9 @@ needs gnuplot
 ends_with 0 plot three.db -o three.svg --label raft=Raft
 inside three.svg says '>leader cut off<' '>Raft<' ' s split brain<' 'Each run has one failure; '
 says 'the leader is isolated for ' '8 runs of' 'quorum for Raft'
+ends_with 0 sweep three.yaml --each-fault --runs 2 --set 'hiccups=[{pause: all, every: 5s, for: 100ms}]' --db stalls.db
+ends_with 0 plot stalls.db -o stalls.svg
+inside stalls.svg says 'Each run has one failure, with stalls'
 ends_with 0 plot three.db -o panels.svg --metric downtime.total --metric leader_changes
 inside panels.svg says '>Leader changes' ' s split brain<'
 ends_with 0 plot text.db -o text.svg
