@@ -107,7 +107,8 @@ def runs_with_problems_in(text: str) -> Iterator[tuple[str, int]]:
 
 
 def figures_in(text: str) -> Iterator[tuple[str, re.Match[str]]]:
-    cells, prose = cells_and_prose(text)
+    # A line that counts hidden events can end with "split brain", and the time of the next event is not its value.
+    cells, prose = cells_and_prose(re.sub(r"(?m)^ +…  .*$", "", text))
     # The summary describes a single storm or period without counting it.
     prose = prose.replace("storms\tfrom ", "storms\t1 from ")
     prose = re.sub(r"(?<=split brain\t)(?=two leaders could commit for [^,\t]*, from)", "1 ", prose)
