@@ -184,7 +184,7 @@ cluster: {nodes: 5}
 network: {latency: 5ms..10ms}
 faults: [{at: 5s, for: 200min, latency: 200ms..250ms}]
 END
-fits "why: a storm of 200 minutes" 0 'with the votes of' why storm.yaml
+fits "why: a storm of 200 minutes" 0 'with the votes of' why storm.yaml --all
 loop() { echo "{duration: 20s, algorithm: raft, cluster: {nodes: 30}, faults: [$1]}" >loop.yaml; }
 loop '{when: any starts, wipe: it}'
 fits "run: a fault that triggers itself" 2 'triggers itself' run loop.yaml
@@ -195,8 +195,8 @@ fits "run: faults that trigger each other" 2 'faults.1' run loop.yaml
 if command -v gnuplot >/dev/null; then
     variants 1 >runs.yaml
     size() { # seeds
-        "$conclave" sweep runs.yaml --seeds "1..$1" --quiet --db "runs$1.db" 2>log.txt || true
-        "$conclave" report "runs$1.db" | wc -c
+        "$conclave" sweep runs.yaml --seeds "1..$1" --quiet --db "runs$1.db" >log.txt 2>&1 || true
+        { "$conclave" report "runs$1.db" 2>log.txt || [ $? = 1 ]; } | wc -c # one of so many runs ends in its outage
     }
     small=$(size 1100) large=$(size 5500)
     echo "report: $small bytes about 1100 runs, $large bytes about 5500 runs"
