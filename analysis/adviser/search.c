@@ -208,9 +208,9 @@ static bool is_likely_too_short(const struct advice_table *t, const struct candi
 
 static bool advance(struct search *s, struct entry *e)
 {
-    const bool rate_comes_first = e->stage > 0 && is_likely_too_short(s->table, e->candidate);
-    struct stage stage
-        = rate_comes_first ? (struct stage){.column = COLUMN_RATE} : s->stages[e->stage++];
+    struct stage stage = {.column = COLUMN_RATE};
+    if (e->stage == 0 || !is_likely_too_short(s->table, e->candidate))
+        stage = s->stages[e->stage++];
     /* Aim: no advice shortens a timeout to one that fails. */
     if (stage.column == COLUMN_RATE && candidate_must_pass(s->table, e->candidate))
         stage.depth = DEPTH_SAMPLE;
