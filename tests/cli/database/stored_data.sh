@@ -54,7 +54,7 @@ rows_in() { # OLD FILE
             origin_text | origin_of_run) continue ;; # `origin` shows them
             tune_advice) [ "$2" != merged.db ] || continue ;; # a merge copies only runs, and says so
             run) from+=" WHERE id <= $last" ;;
-            sweep | recording_text | conclave_host_file) ;;
+            sweep | recording_text | conclave_host_file | conclave_numbering | conclave_variant_place) ;;
             *) from+=" WHERE run_id <= $last" ;;
         esac
         script+="SELECT '$table', $columns FROM $from;"
