@@ -163,18 +163,20 @@ static bool expects_downtime(const struct checks *c, uint32_t variant)
     return expects;
 }
 
-static bool has_estimate(const struct objective_verdicts *objectives)
+/* The estimate has its own runs, in which rare stalls do occur. But it tests no other goal. */
+static bool has_only_rates(const struct checks *c, uint32_t variant)
 {
-    bool has = false;
-    for (size_t i = 0; i < objectives->count; i++)
-        has |= objectives->all[i].is_of_estimate;
-    return has;
+    const struct objective_verdicts *own = &c->objectives[variant];
+    bool all_are = !c->rules.is_compared && c->variants[variant].ledger->goal_count == 0;
+    for (size_t i = 0; i < own->count; i++)
+        all_are &= own->all[i].is_of_estimate && !own->all[i].is_joined;
+    return all_are;
 }
 
 static bool has_gaps(const struct checks *c, uint32_t variant)
 {
     struct untested u = c->variants[variant].ledger->untested;
-    if (has_estimate(&c->objectives[variant]))
+    if (has_only_rates(c, variant))
         untested_drop_rare_stalls(&u);
     if (u.open + u.never_led > 0 && expects_downtime(c, variant))
         untested_drop_downtime(&u);

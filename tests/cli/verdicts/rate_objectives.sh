@@ -8,11 +8,11 @@ judges() { # STATUS VERDICT OPTION…
     is 'scenarios[0].objectives[0].verdict' "$2"
 }
 
-# ---- The estimate tests a stall that is too rare for the runs, but no other fault ----
+# ---- The estimate tests a stall that is too rare for the runs, but no other fault and no other goal ----
 scenario 'algorithm: raft, failure_timeout: 2s, hiccups: [{pause: all, every: exponential(1d), for: 100ms}],
     objectives: [false_failovers < 10/day]'
 judges 0 passed
-judges 0 passed --set 'faults=[{at: 10s, crash: leader}]' --set 'expect=[failover_time.max < 20s]'
+judges 1 passed --set 'expect=[split_brain == 0]' # no run has tested this with a stall
 judges 1 passed --set 'faults=[{every: exponential(1d), clock_jump: follower, by: 30s}]'
 
 # ---- A rare stall counts, even if it is far shorter than the timeout ----
