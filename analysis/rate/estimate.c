@@ -177,7 +177,7 @@ static sim_ns duration_for(const struct everyday *e, const struct rate_runs *ear
     return wanted > least ? wanted : least;
 }
 
-/* An even number, so that both kinds of runs get half of the events. */
+/* An even number, so that a round can have as many runs of one kind as of the other. */
 static size_t runs_for(const struct everyday *e, const struct rate_runs *plain, uint64_t events)
 {
     if (plain->simulated_days <= 0)
@@ -188,25 +188,27 @@ static size_t runs_for(const struct everyday *e, const struct rate_runs *plain, 
     return pairs == 0 ? 2 : 2 * (pairs < ROUND_RUNS_MAX / 2 ? pairs : ROUND_RUNS_MAX / 2);
 }
 
-static void plan_round(struct round *round, const struct rate *rate)
+static void plan_round(struct round *round, const struct rate *rate, struct rate_limit limit)
 {
     const bool has_extra = round->has_extra && rate->extra.days < EXTRA_DAYS_MAX;
     const struct everyday *e = round->everyday;
-    const bool has_plain = !has_extra || rate_needs_plain_runs(rate);
     const size_t runs = runs_for(e, &rate->plain, rate_round_events(rate));
     const uint64_t events = rate_round_events(rate) / runs;
+    const uint64_t plain_events
+        = has_extra ? (uint64_t) ((double) events * rate_plain_length(rate, limit)) : events;
     sim_ns phase = (sim_ns) (fmod(rate->plain.simulated_days, PHASE_DAYS_MAX) * DAY);
     round->count = 0;
     for (size_t i = 0; i < runs; i++) {
         const bool is_extra = has_extra && i % 2 == 1;
-        if (!is_extra && !has_plain)
+        if (!is_extra && plain_events == 0)
             continue;
         struct trial *t = &round->trials[round->count++];
         *t = (struct trial){.is_extra = is_extra,
                             .seed = rate->plain.runs + rate->extra.runs + round->count,
                             .draws_max = events * DRAWS_PER_EVENT,
                             .phase = phase};
-        t->duration = duration_for(e, t->is_extra ? &rate->extra : &rate->plain, events);
+        t->duration = is_extra ? duration_for(e, &rate->extra, events)
+                               : duration_for(e, &rate->plain, plain_events);
         phase = t->is_extra ? phase : sim_add(phase, t->duration);
     }
 }
@@ -261,7 +263,7 @@ bool rate_estimate(struct rate *rate, const struct scenario *scenario, struct ra
     struct progress progress = progress_begin(work.is_quiet);
     bool good = true;
     while (good && !rate_is_enough(rate, test)) {
-        plan_round(&round, rate);
+        plan_round(&round, rate, test.limit);
         good = batch_run_tasks(
             &(struct batch_tasks){run_trial, &round, round.count, .jobs = work.jobs}, failure);
         if (!good)

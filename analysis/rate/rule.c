@@ -17,6 +17,7 @@
 #define DOUBT_FACTOR 1.5
 /* Only plain runs show what the network causes alone. */
 #define PLAIN_DAYS_FOR_PASS 4.0
+#define QUIET_PLAIN_LENGTH 0.5 /* while nothing suggests that they will show anything */
 /* An estimate can be off by this factor, so an early pass keeps that distance from the limit. */
 #define PASS_MARGIN 2.0
 
@@ -112,16 +113,10 @@ enum rate_ruling rate_ruling(const struct rate *rate, struct rate_limit limit)
 
 /* ---- When to stop ---------------------------------------------------------------------------- */
 
-bool rate_needs_plain_runs(const struct rate *rate)
-{
-    return rate->has_other_causes || rate->plain.count > 0
-           || rate->plain.days < PLAIN_DAYS_FOR_PASS;
-}
-
-/* The runs with extra stalls get half of a budget, also after the plain runs have ended. */
+/* The runs with extra stalls get half of a budget, also if the plain runs need less. */
 static uint64_t budget_used(const struct rate *rate)
 {
-    return rate->extra.runs > rate->plain.runs ? 2 * rate->extra.events : rate_events(rate);
+    return rate->extra.events > rate->plain.events ? 2 * rate->extra.events : rate_events(rate);
 }
 
 uint64_t rate_round_events(const struct rate *rate)
@@ -135,6 +130,18 @@ uint64_t rate_round_events(const struct rate *rate)
 static bool is_spent(const struct rate *rate, uint64_t budget)
 {
     return budget_used(rate) + rate_round_events(rate) > budget;
+}
+
+double rate_plain_length(const struct rate *rate, struct rate_limit limit)
+{
+    if (rate->has_other_causes || rate->plain.count > 0)
+        return 1;
+    if (rate->plain.days >= PLAIN_DAYS_FOR_PASS)
+        return 0;
+    /* Beside frequent false failovers, only the plain runs show which share the stalls cause. */
+    const bool are_rare = rate_is_known(rate) && rate_per_day(rate).value * PLAIN_DAYS_FOR_PASS < 1;
+    const bool delays_pass = is_spent(rate, RATE_LOOK_EVENTS) && rate_is_proven(rate, limit);
+    return are_rare && !delays_pass ? QUIET_PLAIN_LENGTH : 1;
 }
 
 static bool is_precise(const struct rate *rate)

@@ -42,13 +42,13 @@ struct rate_test {
     struct rate_limit limit;
 };
 
-/* The runs of an estimate come in rounds, which depend on nothing but the earlier rounds. So every
- * command sees the same runs, and only stops after another round. This returns the events of the
- * next round. */
+/* The runs of an estimate come in rounds, which depend on nothing but the earlier rounds and the
+ * limit. So every command sees the same runs, and only stops after another round. This returns the
+ * events of the next round. */
 uint64_t rate_round_events(const struct rate *rate);
-/* Whether further plain runs can change a ruling that runs with extra stalls would give. If not,
- * a round omits its plain runs, and takes half the time. */
-bool rate_needs_plain_runs(const struct rate *rate);
+/* The events of a plain run of the next round, as a share of those of a run with extra stalls.
+ * 0: further plain runs cannot change the ruling, and the round omits them. */
+double rate_plain_length(const struct rate *rate, struct rate_limit limit);
 /* Whether the test needs no further round. */
 bool rate_is_enough(const struct rate *rate, struct rate_test test);
 

@@ -113,6 +113,11 @@ rare=(--set 'objectives=[false_failovers < 1/year]' --set 'hiccups.0.every=expon
 ends_with 0 sweep other.yaml "${rare[@]}"
 [ "$(sqlite3 rare.db 'SELECT plain_days >= 4 AND 2 * plain_events < extra_events FROM conclave_rate')" = 1 ] || fail "too many plain runs"
 
+# ---- Plain runs are shorter only beside a low rate ----
+ends_with 0 sweep other.yaml --set 'objectives=[]' --set 'hiccups.0.every=exponential(1m)' --vary failure_timeout=2s,4s,5s --runs 1 --db short.db
+shares=$(sqlite3 short.db 'SELECT per_day > 0.25, plain_events > 0.75 * extra_events FROM conclave_rate ORDER BY run_id' | sed -n '1p;$p' | xargs)
+[ "$shares" = '1|1 0|0' ] || fail "the plain runs have the wrong length: $shares"
+
 # ---- The length of a run does not change the rate of an episode ----
 judged failed --set 'faults=[{at: 1m, for: 5m, loss: 70%}]'
 rate=$(json 'scenarios[0].objectives[0].estimate')
