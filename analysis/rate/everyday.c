@@ -108,19 +108,31 @@ static struct fault_spec with_end_of_stage(const struct scenario *s, struct faul
     return f;
 }
 
-static void take_fault(struct everyday *e, uint32_t index)
+static bool is_endless(const struct fault_spec *f)
 {
-    const struct fault_spec f = with_end_of_stage(e->written, e->written->faults[index]);
+    return !f->has_for || (!f->recurring && f->lasting.min >= EPISODE_MAX);
+}
+
+bool everyday_keeps_fault(const struct scenario *s, uint32_t index)
+{
+    const struct fault_spec f = with_end_of_stage(s, s->faults[index]);
     const enum fault_nature nature = severity_nature(&f);
     if (f.when != NULL || nature == NATURE_ADJUSTMENT)
-        return;
+        return false;
+    if (is_endless(&f))
+        return nature == NATURE_DEGRADATION;
     /* A recurring absence stays however long it is: a node that returns can depose the leader. */
-    const bool is_kept = f.recurring ? nature != NATURE_FAILURE
-                                     : !severity_is_failure(e->written, &f, f.lasting.min);
-    const bool is_endless = !f.has_for || (!f.recurring && f.lasting.min >= EPISODE_MAX);
-    if (is_endless && nature == NATURE_DEGRADATION)
+    return f.recurring ? nature != NATURE_FAILURE : !severity_is_failure(s, &f, f.lasting.min);
+}
+
+static void take_fault(struct everyday *e, uint32_t index)
+{
+    if (!everyday_keeps_fault(e->written, index))
+        return;
+    const struct fault_spec f = with_end_of_stage(e->written, e->written->faults[index]);
+    if (is_endless(&f))
         add_lasting(e, &f);
-    else if (!is_endless && is_kept)
+    else
         add_source(e, &f, index);
 }
 

@@ -35,6 +35,8 @@ struct everyday {
 /* Whether the scenario has an everyday life that Conclave can simulate for days. It has none with
  * --program, `draw`, `steps` or manual campaigns. */
 bool everyday_exists(const struct scenario *scenario);
+/* Whether this entry of `faults` belongs to the everyday life. */
+bool everyday_keeps_fault(const struct scenario *scenario, uint32_t index);
 
 /* The scenario must outlive *e. */
 void everyday_open(struct everyday *e, const struct scenario *scenario);

@@ -3,6 +3,7 @@
 
 #include "analysis/adviser/thresholds.h"
 #include "analysis/problems/needed.h"
+#include "analysis/rate/everyday.h"
 
 #define BLAMED_MAX 3 /* a longer list is no more useful than "the faults" */
 
@@ -169,6 +170,18 @@ static bool blame_column(struct adviser *a, unsigned column, uint8_t groups, boo
     return good;
 }
 
+/* The groups that can change the rate of false failovers. */
+static uint8_t everyday_groups(const struct adviser *a)
+{
+    uint8_t bits = faults_of_hardware(&a->faults);
+    for (uint32_t i = 0; i < a->scenario->hiccup_count; i++)
+        bits |= a->faults.of_stall[i];
+    for (uint32_t i = 0; i < a->scenario->fault_count; i++)
+        if (everyday_keeps_fault(a->scenario, i))
+            bits |= a->faults.of_fault[i];
+    return bits;
+}
+
 bool adviser_blame(struct adviser *a, bool late, struct failure *failure)
 {
     struct advice_table *t = &a->table;
@@ -180,7 +193,9 @@ bool adviser_blame(struct adviser *a, bool late, struct failure *failure)
         const bool is_failure = *column_fault(&t->columns[column]) != '\0'
                                 || (column > 0 && column == a->slow_column);
         uint8_t groups = is_failure ? hardware : 0;
-        if (column_varies_scenario(&t->columns[column]) || column == COLUMN_RATE)
+        if (column == COLUMN_RATE)
+            groups = everyday_groups(a);
+        else if (column_varies_scenario(&t->columns[column]))
             groups = all;
         if (groups != 0 && !blame_column(a, column, groups, late, failure))
             return false;
