@@ -245,7 +245,8 @@ class Page {
     this.scene = undefined;
     this.player.pause();
     this.showCounterfactual(undefined);
-    if (this.isFresh) this.showVariants([]);
+    // The variant can be the cause, so the visitor must be able to leave it.
+    if (this.isFresh) this.showVariants(this.data.variant === "" ? [] : [this.data.variant]);
     document.body.classList.add("without-run");
     document.title = "Conclave";
     get("title", HTMLElement).textContent = this.data.name;

@@ -6,7 +6,7 @@ function quote(word: string): string {
   return /^[\w.,:=/%+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }
 
-// A shell command that repeats the run. `seed` can be empty: the scenario's own. An unchanged shipped scenario needs only its name.
+// A shell command that repeats the run. `seed` can be empty: the scenario's own. If the text is that of `shipped`, its name is enough.
 export function command(ask: Ask, seed: string, shipped: string | undefined): string {
   const words = ["conclave", "run", shipped === ask.text ? ask.name : "-"];
   if (seed !== "") words.push("--seed", seed);

@@ -37,6 +37,21 @@ test("a run that the page cannot make leaves no other run on the screen", async 
   await close(page);
 });
 
+test("a draft can leave a variant that the page cannot run, also after a reload", async () => {
+  const page = await open(write([scenario(`${CRASH}variants: [{name: library, set: {algorithm: libraft}}]\n`)]));
+  await tab(page, "Scenario");
+  await page.locator(".cm-content").click();
+  await page.keyboard.press("Control+End");
+  const edited = await changes(page, () => page.keyboard.insertText("network: {latency: 7ms}\n"));
+  await page.getByLabel("Variant").selectOption("library");
+  await page.getByRole("alert").filter({ hasText: "libraft" }).waitFor();
+  await page.reload();
+  await page.getByRole("button", { name: "Return to it" }).click();
+  await page.getByRole("alert").filter({ hasText: "libraft" }).waitFor();
+  assert.equal(await changes(page, () => page.getByLabel("Variant").selectOption("")), edited);
+  await close(page);
+});
+
 test("the copied command repeats the run, although a variant needs a library that the program lacks", async () => {
   const other = "{name: as written, set: {algorithm: own_library}}";
   for (const variants of [`\n  # a comment\n  - ${other}`, `\n- ${other}`, ` [${other}]`]) {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { MOTION, changes, close, drawn, hashOf, moveTo, open, openReport, scenario, shell, traceHash, write } from "./browser.mjs";
+import { MOTION, changes, close, drawn, hashOf, moveTo, open, scenario, shell, traceHash, write } from "./browser.mjs";
 
 const leader = (page) => page.locator(".server.leader b").first().textContent();
 const tab = (page, name) => page.getByRole("tab", { name }).click();
