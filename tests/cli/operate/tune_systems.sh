@@ -25,7 +25,7 @@ holds "$(chosen etcd.election-timeout) BETWEEN 4000 AND 6000 AND j -> '\$.cures[
 # A store that stalls needs longer timeouts, as far as the expectations allow.
 pauses="faults: [{every: 4m..6m, for: 12s..19s, pause: s1}]"
 tune "system: kubernetes, $pauses"
-finds "best ->> '\$.hiccups[3].seconds' >= 12 AND best ->> '\$.false_failovers_per_day.value' < 1.0 / 30 AND best ->> 'crash_outage_p99' < 90"
+finds "best ->> '\$.hiccups[3].seconds' >= 19 AND best ->> '\$.false_failovers_per_day.value' < 1.0 / 30 AND best ->> 'crash_outage_p99' < 90"
 # Hiccups count at their rate, however short the scenario is.
 tune 'system: kubernetes, hiccups: [{pause: store, every: 1d, for: "lognormal(5s, 0.5)"}]'
 finds "j ->> 'ruling' = 'choose' AND best ->> 'leader_changes_per_year' < now ->> 'leader_changes_per_year'"
