@@ -136,6 +136,9 @@ struct checks regression_checks(const struct regression *r, struct check_rules r
  * everything. */
 bool regression_is_undecided(const struct regression *r);
 
+/* Whether a scenario with other faults guards less, by the mean number of faults in a run. */
+bool regression_has_lost_faults(const double faults[SIDE_COUNT]);
+
 /* ---- For regression_read() ------------------------------------------------------------------- */
 
 /* Makes `variants` and `successors` from the groups. */

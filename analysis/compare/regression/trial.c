@@ -77,6 +77,11 @@ static bool count_faults(struct regression *r, unsigned side, const struct regre
     return run_rows_close(&rows, failure) && good;
 }
 
+bool regression_has_lost_faults(const double faults[SIDE_COUNT])
+{
+    return faults[SIDE_NEW] < (1 - REGRESSION_TOLERANCE) * faults[SIDE_OLD];
+}
+
 static bool find_lost_faults(struct regression *r, struct regression_variant *v,
                              struct failure *failure)
 {
@@ -84,7 +89,7 @@ static bool find_lost_faults(struct regression *r, struct regression_variant *v,
     for (unsigned side = 0; side < SIDE_COUNT; side++)
         if (!count_faults(r, side, &v->runs[side], &faults[side], failure))
             return false;
-    v->has_lost_faults = faults[SIDE_NEW] < (1 - REGRESSION_TOLERANCE) * faults[SIDE_OLD];
+    v->has_lost_faults = regression_has_lost_faults(faults);
     return true;
 }
 

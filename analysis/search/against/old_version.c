@@ -6,6 +6,8 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/text.h"
 #include "analysis/run/seeds.h"
+#include "analysis/runner/batch.h"
+#include "analysis/runner/sequence.h"
 #include "analysis/search/against/fault_keys.h"
 #include "analysis/search/against/partners.h"
 #include "analysis/variants/conditions.h"
@@ -22,11 +24,11 @@ struct examination {
     struct loaded old;
     struct partner_variants variants[SIDE_COUNT];
     struct diagnostics wrong;
+    struct failure *failure;
 };
 
 /* Of one variant. */
 struct differences {
-    bool is_valid;           /* the old one; otherwise the rest is zero */
     const char **fault_keys; /* that differ, each once */
     unsigned fault_key_count;
     bool in_settings, in_goals;
@@ -43,44 +45,73 @@ static void add_fault_key(struct arena *arena, struct differences *d, const char
     ARRAY_APPEND(arena, d->fault_keys, d->fault_key_count, name);
 }
 
-static struct differences differences_of(struct examination *x, const struct pair_variant *variant,
-                                         const struct scenario *new, struct diagnostics *wrong)
+/* NULL if it is invalid. */
+static struct scenario *load_old(const struct examination *x, const struct pair_variant *variant,
+                                 struct diagnostics *wrong)
 {
     enum exit_status status;
     struct load_request load = x->pair->sides[SIDE_OLD].request.plan.load;
     load.set = variant->set;
-    struct scenario *old
-        = load_scenario_into(&load, &x->old, variant->names[SIDE_OLD], NULL, 0, wrong, &status);
-    if (old == NULL)
-        return (struct differences){.is_valid = false};
-    struct differences d = {
-        .is_valid = true,
-        .in_settings = strcmp(old->inputs, new->inputs) != 0,
-        .has_lost_faults
-        = new->fault_count < old->fault_count || new->chaos.faults < old->chaos.faults,
-    };
+    return load_scenario_into(&load, &x->old, variant->names[SIDE_OLD], NULL, 0, wrong, &status);
+}
+
+static struct differences differences_of(struct arena *arena, const struct scenario *old,
+                                         const struct scenario *new)
+{
+    struct differences d = {.in_settings = strcmp(old->inputs, new->inputs) != 0};
     struct regression_variant v = {0};
-    regression_list_changes(&x->pair->arena, old, new, &v);
+    regression_list_changes(arena, old, new, &v);
     for (unsigned i = 0; i < v.change_count; i++) {
         const char *key = v.changes[i].key;
         const struct fault_key *fault
             = fault_key_of(key + (key_lies_in(key, "draw.*") ? strlen("draw.") : 0));
         if (fault != NULL)
-            add_fault_key(&x->pair->arena, &d, fault->name);
+            add_fault_key(arena, &d, fault->name);
         else if (key_lies_in(key, "expect") || key_lies_in(key, "objectives"))
             d.in_goals = true;
         else
             d.in_settings = true;
     }
-    scenario_free(old);
     return d;
+}
+
+static bool add_faults(void *context, const struct run_record *record)
+{
+    *(double *) context += record->result.fault_count;
+    return true;
+}
+
+/* Only runs can count the faults: an entry can recur, or wait for a trigger. These are the runs
+ * with which a comparison begins. A shorter run alone loses no fault. */
+static bool loses_faults(const struct examination *x, const struct scenario *old,
+                         const struct scenario *new, struct differences d)
+{
+    if (d.fault_key_count == 0
+        || (d.fault_key_count == 1 && key_lies_in(d.fault_keys[0], "duration")))
+        return false;
+    const struct sweep_request *request = &x->pair->sides[SIDE_NEW].request;
+    const bool has_few = !request->is_sequential && x->new->seed_count < SEQUENCE_FIRST_LOOK;
+    const struct seeds seeds
+        = {x->new->seed_first, has_few ? x->new->seed_count : SEQUENCE_FIRST_LOOK};
+    double faults[SIDE_COUNT] = {0};
+    for (unsigned side = 0; side < SIDE_COUNT; side++) {
+        struct batch batch = {side == SIDE_OLD ? old : new,
+                              seeds,
+                              .jobs = request->pool.jobs > 0 ? request->pool.jobs : 1,
+                              .events_max = request->pool.events_max,
+                              .memory_max = request->pool.memory_max,
+                              .budget = sequence_events_max(new),
+                              .without_hash = true};
+        if (x->failure->set || !batch_run(&batch, add_faults, &faults[side], x->failure))
+            return false;
+        faults[side] /= (double) batch.runs;
+    }
+    return regression_has_lost_faults(faults);
 }
 
 /* A harder test is no regression, but one that has lost a fault guards less. */
 static enum old_version version_of(struct differences d)
 {
-    if (!d.is_valid)
-        return OLD_INVALID;
     if (d.fault_key_count > 0 && !d.in_settings && !d.has_lost_faults)
         return OLD_OTHER_FAULTS;
     return d.fault_key_count > 0 || d.in_settings || d.in_goals ? OLD_DIFFERS : OLD_UNCHANGED;
@@ -115,12 +146,13 @@ static void share_faults(struct examination *x, struct pair_variant *variant,
 {
     struct diagnostics ignored = {0};
     variant->set = faults_of(&x->pair->arena, new, d);
-    const struct differences rest = differences_of(x, variant, new, &ignored);
+    struct scenario *old = load_old(x, variant, &ignored);
     diagnostics_clear(&ignored);
-    if (rest.is_valid && rest.fault_key_count == 0)
+    if (old != NULL && differences_of(&x->pair->arena, old, new).fault_key_count == 0)
         x->outcome->has_new_faults = true;
     else
         variant->set = (struct text_list){0};
+    scenario_free(old);
 }
 
 /* ---- All variants ---------------------------------------------------------------------------- */
@@ -212,6 +244,21 @@ static void note_old_variants(const struct examination *x)
     }
 }
 
+static enum old_version examine_variant(struct examination *x, struct pair_variant *variant,
+                                        const struct scenario *new)
+{
+    struct scenario *old = load_old(x, variant, &x->wrong);
+    if (old == NULL)
+        return OLD_INVALID;
+    struct differences d = differences_of(&x->pair->arena, old, new);
+    d.has_lost_faults = loses_faults(x, old, new, d);
+    scenario_free(old);
+    const enum old_version version = version_of(d);
+    if (version == OLD_DIFFERS && d.fault_key_count > 0 && !d.has_lost_faults)
+        share_faults(x, variant, new, d);
+    return version;
+}
+
 /* Selects the base and the variants that can be compared. Each counts by itself, so that the repair
  * of one excuses no other. */
 static enum old_version select_variants(struct examination *x)
@@ -224,14 +271,10 @@ static enum old_version select_variants(struct examination *x)
             continue;
         struct pair_variant variant
             = {.names = {[SIDE_OLD] = old->name, [SIDE_NEW] = old->partner->name}};
-        const struct differences d = differences_of(x, &variant, x->new->scenarios[v], &x->wrong);
-        const enum old_version own = version_of(d);
+        const enum old_version own = examine_variant(x, &variant, x->new->scenarios[v]);
         version = own < version ? own : version;
-        if (own != OLD_DIFFERS && own != OLD_UNCHANGED)
-            continue;
-        if (d.fault_key_count > 0 && !d.has_lost_faults)
-            share_faults(x, &variant, x->new->scenarios[v], d);
-        ARRAY_APPEND(&p->arena, p->old_variants, p->old_variant_count, variant);
+        if (own == OLD_DIFFERS || own == OLD_UNCHANGED)
+            ARRAY_APPEND(&p->arena, p->old_variants, p->old_variant_count, variant);
     }
     const bool has_all = p->old_variant_count == x->new->variant_count;
     return version == OLD_UNCHANGED && !has_all ? OLD_DIFFERS : version;
@@ -279,7 +322,7 @@ static const char *find_missing(const struct examination *x)
 }
 
 const char *old_version_examine(struct suite_outcomes *suite, struct pair *pair,
-                                struct test_outcome *outcome)
+                                struct test_outcome *outcome, struct failure *failure)
 {
     const struct test_versions *versions = &outcome->versions;
     if (versions->missing != NULL)
@@ -287,7 +330,8 @@ const char *old_version_examine(struct suite_outcomes *suite, struct pair *pair,
     outcome->old = OLD_MISSING;
     if (versions->files[SIDE_OLD] == NULL)
         return NULL;
-    struct examination x = {suite, pair, outcome, .new = &pair->sides[SIDE_NEW].plan};
+    struct examination x
+        = {suite, pair, outcome, .new = &pair->sides[SIDE_NEW].plan, .failure = failure};
     old_files_forget_misses(&suite->earlier.files);
     outcome->old = OLD_INVALID;
     const bool is_open

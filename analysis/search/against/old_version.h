@@ -8,8 +8,9 @@
 /* The new side must be loaded. Sets the outcome's `old`, `old_error`, `has_new_faults` and
  * `renamed_variants`, and notes removed variants in the suite. With OLD_DIFFERS, the old side is
  * ready for pair_load(). Returns NULL; or, if the old version of the test or of a variant is lost,
- * an error that says how to get it back. */
+ * an error that says how to get it back. It makes runs if the faults differ, and sets *failure if
+ * that fails. */
 const char *old_version_examine(struct suite_outcomes *suite, struct pair *pair,
-                                struct test_outcome *outcome);
+                                struct test_outcome *outcome, struct failure *failure);
 
 #endif

@@ -183,7 +183,7 @@ static enum exit_status try_test(struct trial *t)
     }
     if (status != EXIT_WELL)
         return status;
-    const char *missing = old_version_examine(t->suite, &t->pair, &t->outcome);
+    const char *missing = old_version_examine(t->suite, &t->pair, &t->outcome, t->failure);
     if (t->failure->set)
         return cli_fail_with(t->failure);
     if (missing != NULL) {

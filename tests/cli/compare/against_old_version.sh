@@ -65,6 +65,16 @@ judged 0 passed/compared tests --against HEAD --set 'network.loss=0%' && is 'fil
 judged 1 worse/compared tests --against HEAD --set raft.election_timeout=60ms..80ms --set raft.heartbeat_interval=10ms
 fresh && commit && sed -i /^faults/d tests/crash.yaml
 judged 1 undecided/compared tests --against HEAD
+# The faults in the runs count, and not the entries in the file.
+faults() { test_file crash.yaml && sed -i "s/^faults.*/faults: [$1]/" tests/crash.yaml; }
+once='{at: 1s, for: 500ms, pause: leader}' recurring='{at: 1s, every: 1s, for: 500ms, pause: leader}'
+fresh && faults "$recurring" && commit && faults "$once"
+judged 1 undecided/compared tests --against HEAD
+judged 0 passed/other_faults tests --against HEAD --set "faults=[$recurring]" --set duration=3s
+faults "$once, ${once/1s/2s}" && commit && faults "$recurring"
+judged 0 passed/other_faults tests --against HEAD
+fresh && commit && sed -i 's/^faults.*/chaos: {faults: 6}/' tests/crash.yaml
+judged 0 passed/other_faults tests --against HEAD --set duration=15s
 
 # ---- The repair of one variant excuses no other ----
 fresh && test_file crash.yaml 'variants: [{name: five, set: {cluster.nodez: 5}}]' && commit && sed -i s/nodez/nodes/ tests/crash.yaml
