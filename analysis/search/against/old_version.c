@@ -11,6 +11,7 @@
 #include "analysis/search/against/fault_keys.h"
 #include "analysis/search/against/partners.h"
 #include "analysis/variants/conditions.h"
+#include "scenarios/language/read/inputs.h"
 #include "scenarios/language/read/variants.h"
 #include "scenarios/language/systems/system.h"
 
@@ -55,10 +56,47 @@ static struct scenario *load_old(const struct examination *x, const struct pair_
     return load_scenario_into(&load, &x->old, variant->names[SIDE_OLD], NULL, 0, wrong, &status);
 }
 
+static const struct input_place *input_of(const struct scenario *scenario, const char *path)
+{
+    const struct input_place *place = scenario_inputs(scenario);
+    while (place != NULL && strcmp(place->path, path) != 0)
+        place = place->next;
+    return place;
+}
+
+/* NULL if it is invalid without them. */
+static struct scenario *without_faults(const struct scenario *scenario)
+{
+    static const struct override none[]
+        = {{"faults", "null"}, {"chaos", "null"}, {"steps", "null"}};
+    struct diagnostics ignored = {0};
+    struct scenario *rest = scenario_changed(scenario, none, sizeof none / sizeof *none, &ignored);
+    diagnostics_clear(&ignored);
+    return rest;
+}
+
+/* A data file that only the faults read belongs to them. */
+static void compare_inputs(struct arena *arena, const struct scenario *old,
+                           const struct scenario *new, struct differences *d)
+{
+    struct scenario *before = without_faults(old), *now = without_faults(new);
+    d->in_settings = before == NULL || now == NULL || strcmp(before->inputs, now->inputs) != 0;
+    for (const struct input_place *p = scenario_inputs(new); p != NULL; p = p->next) {
+        const struct input_place *earlier = input_of(old, p->path);
+        const bool is_edited = earlier != NULL && strcmp(earlier->digest, p->digest) != 0;
+        if (is_edited && (now == NULL || input_of(now, p->path) == NULL))
+            add_fault_key(arena, d, "faults");
+    }
+    scenario_free(before);
+    scenario_free(now);
+}
+
 static struct differences differences_of(struct arena *arena, const struct scenario *old,
                                          const struct scenario *new)
 {
-    struct differences d = {.in_settings = strcmp(old->inputs, new->inputs) != 0};
+    struct differences d = {0};
+    if (strcmp(old->inputs, new->inputs) != 0)
+        compare_inputs(arena, old, new, &d);
     struct regression_variant v = {0};
     regression_list_changes(arena, old, new, &v);
     for (unsigned i = 0; i < v.change_count; i++) {
@@ -139,8 +177,19 @@ static struct text_list faults_of(struct arena *arena, const struct scenario *sc
     return (struct text_list){texts, d.fault_key_count};
 }
 
+/* With --set, such a key would get the value of one seed for all. */
+static bool draws_faults(const struct scenario *scenario, struct differences d)
+{
+    const struct yaml *draw = yaml_find(scenario_written_tree(scenario), "draw", NULL);
+    for (uint32_t i = 0; draw != NULL && i < draw->count; i++)
+        for (unsigned k = 0; k < d.fault_key_count; k++)
+            if (key_lies_in(draw->entries[i].key->text, d.fault_keys[k]))
+                return true;
+    return false;
+}
+
 /* Only the settings are compared, so the old ones get the new faults, if these fit. They do not if
- * they name a new node, for example. Then each side keeps its own. */
+ * they name a new node or read new data, for example. Then each side keeps its own. */
 static void share_faults(struct examination *x, struct pair_variant *variant,
                          const struct scenario *new, struct differences d)
 {
@@ -148,10 +197,13 @@ static void share_faults(struct examination *x, struct pair_variant *variant,
     variant->set = faults_of(&x->pair->arena, new, d);
     struct scenario *old = load_old(x, variant, &ignored);
     diagnostics_clear(&ignored);
-    if (old != NULL && differences_of(&x->pair->arena, old, new).fault_key_count == 0)
+    if (old != NULL && !draws_faults(new, d)
+        && differences_of(&x->pair->arena, old, new).fault_key_count == 0) {
         x->outcome->has_new_faults = true;
-    else
+    } else {
+        x->outcome->has_own_faults = true;
         variant->set = (struct text_list){0};
+    }
     scenario_free(old);
 }
 

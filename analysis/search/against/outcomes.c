@@ -210,6 +210,12 @@ static void add_notes(struct check_list *list, const struct test_outcome *t)
         check_list_add_text(
             list, MARK_NOTE,
             arena_format(list->arena, "The old settings of %s ran with its new faults.", name));
+    if (t->has_own_faults)
+        check_list_add_text(list, MARK_NOTE,
+                            arena_format(list->arena,
+                                         "Each version of %s kept its own faults; to compare only "
+                                         "the settings, change the faults in another commit.",
+                                         name));
     if (t->old_error != NULL)
         check_list_add_text(
             list, MARK_NOTE,

@@ -32,6 +32,7 @@ struct test_outcome {
     enum old_version old;
     const char *old_error; /* the first one of an invalid old file or variant; or NULL */
     bool has_new_faults;   /* the old settings ran with the faults of the new test */
+    bool has_own_faults;   /* those of a variant could not */
     const char **renamed_variants; /* as "a.yaml [new] was a.yaml [old]" */
     size_t renamed_variant_count;
     enum test_result result;

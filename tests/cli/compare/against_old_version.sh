@@ -75,6 +75,20 @@ faults "$once, ${once/1s/2s}" && commit && faults "$recurring"
 judged 0 passed/other_faults tests --against HEAD
 fresh && commit && sed -i 's/^faults.*/chaos: {faults: 6}/' tests/crash.yaml
 judged 0 passed/other_faults tests --against HEAD --set duration=15s
+# A file that only the faults read belongs to them.
+fresh && faults "${once/500ms/50ms}" && commit && printf '%s\n' 60ms 70ms >tests/pauses.txt
+faults "${once/500ms/empirical(pauses.txt)}" && git add -A
+judged 0 passed/other_faults tests --against HEAD
+commit && printf '%s\n' 90ms 100ms >tests/pauses.txt
+judged 0 passed/other_faults tests --against HEAD
+# The result says if the old settings cannot get the new faults.
+keeps_faults() { ends_with "$1" compare tests --against HEAD --runs 20 --set network.loss=0% && says 'its own faults' && omits 'ran with'; }
+keeps_faults 1
+git checkout -q tests && echo 'network: {latency: empirical(pauses.txt)}' >>tests/crash.yaml && commit
+printf '%s\n' 90ms 100ms >tests/pauses.txt
+judged 1 worse/compared tests --against HEAD
+fresh && faults "$once" && echo 'draw: {faults.0.for: [40ms, 50ms]}' >>tests/crash.yaml && commit && sed -i 's/at: 1s/at: 2s/' tests/crash.yaml
+keeps_faults 0
 
 # ---- The repair of one variant excuses no other ----
 fresh && test_file crash.yaml 'variants: [{name: five, set: {cluster.nodez: 5}}]' && commit && sed -i s/nodez/nodes/ tests/crash.yaml
