@@ -5,6 +5,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/compare/regression/regression.h"
 #include "analysis/runner/stored_text.h"
+#include "scenarios/language/read/inputs.h"
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/yaml.h"
 
@@ -125,6 +126,44 @@ static void compare_inputs(struct regression *r, struct regression_variant *v)
     }
 }
 
+/* NULL if the scenario does not read that file. */
+static const char *digest_in(const struct scenario *scenario, const char *path)
+{
+    for (const struct shared_input *s = scenario_shared_inputs(scenario); s != NULL; s = s->next)
+        if (strcmp(s->path, path) == 0)
+            return s->digest;
+    return NULL;
+}
+
+/* NULL if it is invalid without them. */
+static struct scenario *without_faults(const struct scenario *scenario)
+{
+    static const struct override none[]
+        = {{"faults", "null"}, {"chaos", "null"}, {"steps", "null"}};
+    struct diagnostics wrong = {0};
+    struct scenario *rest = scenario_changed(scenario, none, sizeof none / sizeof *none, &wrong);
+    diagnostics_clear(&wrong);
+    return rest;
+}
+
+struct regression_data regression_compare_data(const struct scenario *old,
+                                               const struct scenario *new)
+{
+    struct regression_data d = {0};
+    if (strcmp(old->inputs, new->inputs) == 0)
+        return d;
+    struct scenario *before = without_faults(old), *now = without_faults(new);
+    d.in_settings = before == NULL || now == NULL || strcmp(before->inputs, now->inputs) != 0;
+    for (const struct shared_input *s = scenario_shared_inputs(new); s != NULL; s = s->next) {
+        const char *earlier = digest_in(old, s->path);
+        const bool is_edited = earlier != NULL && strcmp(earlier, s->digest) != 0;
+        d.in_faults |= is_edited && (now == NULL || digest_in(now, s->path) == NULL);
+    }
+    scenario_free(before);
+    scenario_free(now);
+    return d;
+}
+
 void regression_list_changes(struct arena *arena, const struct scenario *old,
                              const struct scenario *new, struct regression_variant *v)
 {
@@ -139,6 +178,7 @@ static void compare_scenarios(struct regression *r, struct regression_variant *v
     regression_list_changes(&r->arena, old, new, v);
     compare_inputs(r, v);
     v->knows_changes = true;
+    v->has_other_fault_data = regression_compare_data(old, new).in_faults;
     v->lacks_lock_requests = old->workload.kind != WORKLOAD_LOCK;
     v->schedule = (struct regression_schedule){new->duration, new->settle, new->chaos.faults > 0};
 }

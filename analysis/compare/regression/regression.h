@@ -101,6 +101,7 @@ struct regression_variant {
     unsigned change_count;
     struct regression_schedule schedule;
     bool lacks_lock_requests; /* the workload of the old scenario is no `lock` */
+    bool has_other_fault_data;
 };
 
 struct regression {
@@ -138,6 +139,14 @@ bool regression_is_undecided(const struct regression *r);
 
 /* Whether a scenario with other faults guards less, by the mean number of faults in a run. */
 bool regression_has_lost_faults(const double faults[SIDE_COUNT]);
+
+/* Where the data files of two scenarios differ. */
+struct regression_data {
+    bool in_settings;
+    bool in_faults; /* a file that only the faults read has other contents */
+};
+struct regression_data regression_compare_data(const struct scenario *old,
+                                               const struct scenario *new);
 
 /* ---- For regression_read() ------------------------------------------------------------------- */
 

@@ -133,6 +133,8 @@ bool regression_compare_trials(struct regression *r, struct regression_variant *
         if (parts[i].words != NULL && trials[SIDE_OLD].of[i] != trials[SIDE_NEW].of[i]
             && may_differ_in(v, parts[i].key))
             add_words(r, v, parts[i].words);
+    if (v->has_other_fault_data)
+        add_words(r, v, "the data of the faults");
     if (v->difference != NULL && !find_lost_faults(r, v, failure))
         return false;
     const struct contender *before = regression_contender(r, v, SIDE_OLD),

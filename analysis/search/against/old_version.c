@@ -11,7 +11,6 @@
 #include "analysis/search/against/fault_keys.h"
 #include "analysis/search/against/partners.h"
 #include "analysis/variants/conditions.h"
-#include "scenarios/language/read/inputs.h"
 #include "scenarios/language/read/variants.h"
 #include "scenarios/language/systems/system.h"
 
@@ -56,47 +55,13 @@ static struct scenario *load_old(const struct examination *x, const struct pair_
     return load_scenario_into(&load, &x->old, variant->names[SIDE_OLD], NULL, 0, wrong, &status);
 }
 
-static const struct input_place *input_of(const struct scenario *scenario, const char *path)
-{
-    const struct input_place *place = scenario_inputs(scenario);
-    while (place != NULL && strcmp(place->path, path) != 0)
-        place = place->next;
-    return place;
-}
-
-/* NULL if it is invalid without them. */
-static struct scenario *without_faults(const struct scenario *scenario)
-{
-    static const struct override none[]
-        = {{"faults", "null"}, {"chaos", "null"}, {"steps", "null"}};
-    struct diagnostics ignored = {0};
-    struct scenario *rest = scenario_changed(scenario, none, sizeof none / sizeof *none, &ignored);
-    diagnostics_clear(&ignored);
-    return rest;
-}
-
-/* A data file that only the faults read belongs to them. */
-static void compare_inputs(struct arena *arena, const struct scenario *old,
-                           const struct scenario *new, struct differences *d)
-{
-    struct scenario *before = without_faults(old), *now = without_faults(new);
-    d->in_settings = before == NULL || now == NULL || strcmp(before->inputs, now->inputs) != 0;
-    for (const struct input_place *p = scenario_inputs(new); p != NULL; p = p->next) {
-        const struct input_place *earlier = input_of(old, p->path);
-        const bool is_edited = earlier != NULL && strcmp(earlier->digest, p->digest) != 0;
-        if (is_edited && (now == NULL || input_of(now, p->path) == NULL))
-            add_fault_key(arena, d, "faults");
-    }
-    scenario_free(before);
-    scenario_free(now);
-}
-
 static struct differences differences_of(struct arena *arena, const struct scenario *old,
                                          const struct scenario *new)
 {
-    struct differences d = {0};
-    if (strcmp(old->inputs, new->inputs) != 0)
-        compare_inputs(arena, old, new, &d);
+    const struct regression_data data = regression_compare_data(old, new);
+    struct differences d = {.in_settings = data.in_settings};
+    if (data.in_faults)
+        add_fault_key(arena, &d, "faults");
     struct regression_variant v = {0};
     regression_list_changes(arena, old, new, &v);
     for (unsigned i = 0; i < v.change_count; i++) {

@@ -103,6 +103,10 @@ printf '%s\n' 90ms 100ms >tests/pauses.txt
 judged 1 worse/compared tests --against HEAD
 fresh && faults "$once" && echo 'draw: {faults.0.for: [40ms, 50ms]}' >>tests/crash.yaml && commit && sed -i 's/at: 1s/at: 2s/' tests/crash.yaml
 keeps_faults 0
+# Such a file can also make the faults rarer.
+fresh && faults "${recurring/every: 1s/every: empirical(gaps.txt)}" && printf '%s\n' 1s 1100ms >tests/gaps.txt && commit
+printf '%s\n' 1m 2m >tests/gaps.txt
+judged 1 undecided/compared tests --against HEAD
 
 # ---- The repair of one variant excuses no other ----
 fresh && test_file crash.yaml 'variants: [{name: five, set: {cluster.nodez: 5}}]' && commit && sed -i s/nodez/nodes/ tests/crash.yaml
