@@ -504,6 +504,8 @@ void sentences_answer(struct arena *arena, const struct run_groups *groups,
                                          "To choose, vary a setting under equal conditions."});
     if (groups->count == 1)
         return;
+    if (o->choice == GROUP_NONE && (o->condition_count == 1 || is_grid))
+        tell_doubts_about_rates(t);
     bool all_are_unsafe = o->contest_count > 0;
     for (uint32_t i = 0; i < groups->count; i++)
         all_are_unsafe &= o->standings[i].is_unsafe;

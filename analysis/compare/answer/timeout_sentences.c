@@ -17,16 +17,56 @@ static struct rate_limit limit_of(const struct telling *t, uint32_t group)
     return t->verdict->checks.objectives[group].rate_limit;
 }
 
-/* A longer timeout seldom helps against these, so they do not change the choice. */
-static const char *about_omitted_faults(const struct telling *t, uint32_t group)
+/* Whether the answer lets the user take this group: it has a star, or shares the first place. */
+static bool is_offered(const struct telling *t, uint32_t group)
 {
-    const struct incidence *own = &t->verdict->sums[group].false_failovers;
-    const uint64_t runs = t->groups->groups[group].runs;
-    const double days = (double) runs * t->all->all[group].traits.duration / DAY_SECONDS;
-    if (!rate_is_contradicted(rate_of(t, group), own->count, runs, days))
+    return t->standings[group].is_top && t->entrants[group].ruling == RATE_PASSES;
+}
+
+/* A longer timeout seldom helps against these, so they do not change the choice. */
+static const char *about_omitted_faults(const struct telling *t)
+{
+    uint64_t affected = 0, all = 0;
+    unsigned offered = 0;
+    for (uint32_t i = 0; i < t->groups->count; i++) {
+        if (!is_offered(t, i))
+            continue;
+        const struct incidence *own = &t->verdict->sums[i].false_failovers;
+        const uint64_t runs = t->groups->groups[i].runs;
+        const double days = (double) runs * t->all->all[i].traits.duration / DAY_SECONDS;
+        if (rate_is_contradicted(rate_of(t, i), own->count, runs, days))
+            affected += own->runs;
+        all += runs;
+        offered++;
+    }
+    if (affected == 0)
         return NULL;
-    return TEXT("But %s of %s also had " RATE_OMITS_FAULTS ". Ask `conclave why`.",
-                phrase_count(own->runs).text, phrase_counted(runs, "run").text);
+    return TEXT("But %s of %s%s also had " RATE_OMITS_FAULTS ". Ask `conclave why`.",
+                phrase_count(affected).text, phrase_counted(all, "run").text,
+                offered > 1 ? " of the best variants" : "");
+}
+
+void tell_doubts_about_rates(const struct telling *t)
+{
+    const char *doubt = NULL, *span = NULL;
+    double highest = 0;
+    if (!t->verdict->has_rates)
+        return;
+    for (uint32_t i = 0; i < t->groups->count; i++) {
+        if (!is_offered(t, i))
+            continue;
+        const struct rate *rate = rate_of(t, i);
+        const char *own = rate_doubt(t->arena, rate, limit_of(t, i));
+        if (own != NULL && rate_per_day(rate).high > highest) {
+            doubt = own;
+            highest = rate_per_day(rate).high;
+        }
+        if (span == NULL)
+            span = rate_span(t->arena, rate);
+    }
+    telling_add_detail(t, doubt);
+    telling_add_detail(t, span);
+    telling_add_detail(t, about_omitted_faults(t));
 }
 
 void tell_rate_of_choice(const struct telling *t, uint32_t choice)
@@ -46,9 +86,7 @@ void tell_rate_of_choice(const struct telling *t, uint32_t choice)
                                                      rate_words(rate_of(t, shorter)).text);
     telling_add_detail(
         t, TEXT("False failovers: %s. %s limit is %s.", rate_words(rate).text, below, limit.text));
-    telling_add_detail(t, rate_doubt(t->arena, rate, limit_of(t, choice)));
-    telling_add_detail(t, rate_span(t->arena, rate));
-    telling_add_detail(t, about_omitted_faults(t, choice));
+    tell_doubts_about_rates(t);
     if (shorter != GROUP_NONE)
         telling_add_detail(t, rate_daily_note(t->arena, rate_of(t, shorter)));
 }
