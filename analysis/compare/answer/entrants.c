@@ -69,6 +69,12 @@ static bool share_variant(const struct sorting *s, uint32_t a, uint32_t b)
     return share_algorithm(s, a, b) && share_factors(s, a, b, false);
 }
 
+static bool share_timeout(const struct sorting *s, uint32_t a, uint32_t b)
+{
+    const struct traits *x = &s->all[a].traits, *y = &s->all[b].traits;
+    return x->least_timeout == y->least_timeout && x->election_timeout == y->election_timeout;
+}
+
 /* The first varied number that changes the election timeout, if all else stays the same. */
 static const struct factor *find_timeout(struct sorting s)
 {
@@ -76,8 +82,7 @@ static const struct factor *find_timeout(struct sorting s)
         if (s.timeout->kind == VALUES_NAMES || !entrants_differ_by(s.timeout))
             continue;
         for (uint32_t i = 0; i < s.groups->count; i++)
-            if (s.all[first_like(&s, i, share_family)].traits.election_timeout
-                != s.all[i].traits.election_timeout)
+            if (!share_timeout(&s, first_like(&s, i, share_family), i))
                 return s.timeout;
     }
     return NULL;

@@ -100,8 +100,7 @@ static const char *hint_for_short_timeout(const struct telling *t, uint32_t grou
     /* No timeout keeps a node that returns from an isolation from deposing the leader. */
     const bool persists
         = before != GROUP_NONE
-          && (double) t->entrants[group].longest_timeout
-                 >= LONGER_FACTOR * (double) t->entrants[before].longest_timeout
+          && t->entrants[group].timeout >= LONGER_FACTOR * t->entrants[before].timeout
           && rate_per_day(rate).value > PERSISTING_SHARE * rate_per_day(rate_of(t, before)).value;
     if (t->all->all[group].traits.loses_datagrams
         && (rate->other_count > 0 || rate->extra.runs == 0))

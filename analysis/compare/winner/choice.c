@@ -45,10 +45,14 @@ static bool may_hide_split_brain(const struct lineup *l, uint32_t group)
     return l->all[group].needs_guard && !(s->was_isolated && s->was_paused);
 }
 
-/* `b` can be GROUP_NONE. */
+/* Of a range, the lower end counts first. `b` can be GROUP_NONE. */
 static bool waits_longer(const struct lineup *l, uint32_t a, uint32_t b)
 {
-    return b == GROUP_NONE || l->all[a].longest_timeout > l->all[b].longest_timeout;
+    if (b == GROUP_NONE)
+        return true;
+    if (l->all[a].timeout != l->all[b].timeout)
+        return l->all[a].timeout > l->all[b].timeout;
+    return l->all[a].longest_timeout > l->all[b].longest_timeout;
 }
 
 /* What the other timeouts and conditions of the group's variant show. */
@@ -72,9 +76,13 @@ static struct standing standing_of(const struct lineup *l, uint32_t group)
     return s;
 }
 
-static bool varies_timeout(const struct standing *s)
+/* Then the limit holds for all variants, also for one that the varied key does not reach. */
+static bool varies_timeout(const struct lineup *l)
 {
-    return s->has_longer || s->shorter != GROUP_NONE;
+    for (uint32_t i = 0; i < l->count; i++)
+        if (l->standings[i].has_longer)
+            return true;
+    return false;
 }
 
 static enum exclusion own_exclusion(const struct lineup *l, uint32_t group)
@@ -136,9 +144,10 @@ const bool *choice_needs_rulings(struct arena *arena, const struct entrant *entr
         = {entrants, arena_array(arena, count, sizeof *l.standings), .count = count};
     bool *needs = arena_array(arena, count, sizeof *needs);
     rule_out(&l);
+    if (!varies_timeout(&l))
+        return needs;
     for (uint32_t i = 0; i < count; i++)
-        needs[i] = l.standings[i].out == OUT_NOT && varies_timeout(&l.standings[i])
-                   && !entrants[i].is_decided;
+        needs[i] = l.standings[i].out == OUT_NOT && !entrants[i].is_decided;
     return needs;
 }
 
@@ -201,7 +210,8 @@ static bool wins_by_timeout(const struct lineup *l, uint32_t group)
                                && l->standings[i].out <= OUT_LONG_TIMEOUT;
         const bool is_faster
             = !own->keeps_leader && is_noticeably_less(own->timeout, other->timeout);
-        if (is_beaten && (is_faster || other->family == own->family))
+        const bool is_own_longer = other->family == own->family && waits_longer(l, i, group);
+        if (is_beaten && (is_faster || is_own_longer))
             return true;
     }
     return false;
@@ -242,13 +252,14 @@ static enum lack lack_of(const struct lineup *l, uint32_t group)
     return lack;
 }
 
-/* Marks `best`, and the rivals that it does not clearly beat. Returns their number. */
+/* Marks `best`, and the rivals that it does not clearly beat. Returns their number. Its own family
+ * is no rival: what is left of that has the same timeout. */
 static uint32_t mark_top(const struct lineup *l, uint32_t best)
 {
     uint32_t count = 1;
     l->standings[best].is_top = true;
     for (uint32_t i = 0; i < l->count; i++) {
-        if (i == best || !competes(l, i, l->all[best].condition))
+        if (l->all[i].family == l->all[best].family || !competes(l, i, l->all[best].condition))
             continue;
         const enum order order = order_of(l, best, i);
         l->standings[i].is_top = order != ORDER_BETTER;
@@ -262,9 +273,10 @@ static uint32_t mark_top(const struct lineup *l, uint32_t best)
 /* One of the best variants whose timeout has neither passed nor failed; or GROUP_NONE. */
 static uint32_t first_uncovered(const struct lineup *l, uint32_t condition)
 {
+    if (!varies_timeout(l))
+        return GROUP_NONE;
     for (uint32_t i = condition; i < l->count; i++)
-        if (competes(l, i, condition) && l->standings[i].is_top && varies_timeout(&l->standings[i])
-            && l->all[i].ruling != RATE_PASSES)
+        if (competes(l, i, condition) && l->standings[i].is_top && l->all[i].ruling != RATE_PASSES)
             return i;
     return GROUP_NONE;
 }

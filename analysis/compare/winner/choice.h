@@ -60,12 +60,12 @@ struct entrant {
     uint32_t algorithm;
 
     double timeout;         /* s; see times_failure_timeout(). 0: unknown, or irrelevant */
-    double longest_timeout; /* s; orders a family */
+    double longest_timeout; /* s; the upper end of a range */
     double missed;          /* the share of its runs that a fault missed */
     bool has_value;         /* of the deciding metric; no outage counts as 0 */
     bool is_unsafe, misses_goal, lacks_spare, stays_down, has_storms;
     bool flaps; /* and no limit on the rate of false failovers applies */
-    /* Only if the timeout varies, and only after `is_decided`: */
+    /* Only if the sweep varies a timeout, and only after `is_decided`: */
     bool is_decided;
     enum rate_ruling ruling;
     double per_day;       /* false failovers */

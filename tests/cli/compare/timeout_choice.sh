@@ -57,6 +57,28 @@ says 'conclave merge' && omits 'run. tells'
 sweep near.db --vary failure_timeout=990ms,1s
 is no_choice short_timeout && omits 'hardly helped'
 
+# ---- No answer hides the false failovers that the runs have and the estimate omits ----
+isolated=(--set raft.pre_vote=false --set 'faults=[{at: 30s, for: 1m, isolate: follower}]' --vary 'failure_timeout=1s,2s')
+sweep omitted.db "${isolated[@]}" --vary cluster.nodes=3,5
+is 'variants[2].star' 1 && says 'estimate omits'
+sweep omitted.db "${isolated[@]}" --vary raft.check_quorum=true,false
+is choice '' && says 'estimate omits'
+
+# ---- The limit also holds for a variant that the varied key does not reach ----
+unreached=(--vary 'algorithm=raft,lease' --set 'workload={interval: 10s, guard: fencing}' --vary 'raft.election_timeout=200ms..400ms,400ms..800ms')
+sweep unreached.db "${unreached[@]}"
+is no_choice short_timeout
+ends_with 0 compare unreached.db
+says '200 ms to 400 ms'
+sweep unreached.db "${unreached[@]}" --set failure_timeout=5s
+is no_choice '' && says 'Choose lease.'
+
+# ---- Of a range, the lower end counts ----
+for upper in 8s 4s; do
+    sweep ranges.db --vary "raft.election_timeout=500ms..$upper,2s..4s"
+    is choice raft.election_timeout=2s..4s
+done
+
 # ---- Without an estimate, the counts choose nothing ----
 echo '{extends: s.yaml, draw: {network.loss: [0%, 1%]}}' >drawn.yaml
 ends_with 0 sweep drawn.yaml --runs 20 "${timeouts[@]}" --set 'hiccups.0.every=exponential(10s)' --json

@@ -188,6 +188,33 @@ Test(verdict, algorithms_are_compared_at_their_chosen_timeouts)
     cr_expect_eq(decided().choice, 3);
 }
 
+Test(verdict, a_variant_with_one_timeout_needs_a_ruling_if_that_of_a_rival_varies)
+{
+    struct entrant *raft = add(1), *lease = add(1);
+    raft->ruling = add_timeout(raft, 2, 2)->ruling = RATE_TOO_HIGH;
+    lease->is_decided = false;
+    lease->ruling = RATE_UNKNOWN;
+    cr_expect(choice_needs_rulings(&arena, entrants, 3)[1]);
+    cr_expect_eq(decided().no_choice, NO_CHOICE_TOO_LITTLE_COVERED);
+}
+
+Test(verdict, a_variant_does_not_tie_with_itself)
+{
+    add_timeout(add(1), 1, 1);
+    add(2);
+    cr_expect_eq(decided().choice, 0);
+}
+
+Test(verdict, the_lower_end_of_a_range_orders_timeouts_and_then_the_upper_end)
+{
+    struct entrant *wide = add(1);
+    wide->longest_timeout = 8;
+    add_timeout(wide, 4, 5)->longest_timeout = 7;
+    add_timeout(wide, 4, 4)->longest_timeout = 6;
+    wide->ruling = RATE_TOO_HIGH;
+    cr_expect_eq(decided().choice, 2);
+}
+
 Test(verdict, the_shortest_timeout_does_not_win_if_nothing_disturbed_it)
 {
     add_timeout(add(1), 2, 2);
