@@ -205,8 +205,19 @@ static unsigned count_problem(const struct board_reading *r, unsigned kind, stru
     return cells;
 }
 
+/* Where rates decide, a variant can have too many false failovers although its runs had none. */
+static unsigned count_high_rates(const struct board_reading *r)
+{
+    const struct verdict *v = r->plan->runs->verdict;
+    unsigned cells = 0;
+    for (const struct caveats *c = r->caveats; c < r->caveats + board_cell_count(r->board); c++)
+        cells += c->runs > 0 && marks_runs(v, c->run->group, FAILURE_FALSE_FAILOVERS) > 0;
+    return cells;
+}
+
 void failures_count(struct board_reading *r)
 {
+    const bool has_rates = r->plan->runs->verdict->has_rates && !r->board->divides_variants;
     unsigned cells = 0;
     bool has_split_brain = false;
     for (unsigned at = 0; at < board_cell_count(r->board); at++) {
@@ -217,12 +228,13 @@ void failures_count(struct board_reading *r)
     for (unsigned kind = 0; kind < KIND_COUNT; kind++) {
         struct board_problem *p = &r->problems[r->problem_count];
         const unsigned hits = count_problem(r, kind, p);
-        if (hits == 0)
-            continue;
-        r->problem_count++;
-        chart_note(r->chart, "%u of %s had %s.", hits,
-                   phrase_counted(cells, r->board->has_curves ? "point" : "row").text,
-                   p->panel.problem);
+        const bool is_rate = kind == FAILURE_FALSE_FAILOVERS && has_rates;
+        const unsigned told = is_rate ? count_high_rates(r) : hits;
+        r->problem_count += hits > 0;
+        if (told > 0)
+            chart_note(r->chart, "%u of %s had %s%s.", told,
+                       phrase_counted(cells, r->board->has_curves ? "point" : "row").text,
+                       is_rate ? "too many " : "", p->panel.problem);
     }
     const bool can_split = r->plan->runs->contenders->study.kind != STUDY_OF_ELECTION;
     if (can_split && !has_split_brain && !r->board->omits_runs)
@@ -261,7 +273,10 @@ struct board_panel failures_rates(const struct board_reading *r, const struct ve
         cell->high = e.high;
         cell->has_interval = true;
         cell->runs = (unsigned) (rate->plain.runs + rate->extra.runs);
-        cell->text = e.value > 0 ? chart_words(r->chart, "%s", rate_words(rate).text) : "";
+        if (e.value > 0)
+            cell->text = chart_words(r->chart, "%s", rate_words(rate).text);
+        else if (!r->board->has_curves)
+            cell->text = "none seen";
     }
     chart_note(r->chart, "The rate of false failovers is an estimate from further runs. Where they "
                          "had none, the whisker ends at the rate that they rule out.");

@@ -124,7 +124,7 @@ static bool has_room(const struct board *b)
 static bool shows_rates(const struct board_reading *r)
 {
     const struct verdict *v = r->plan->runs->verdict;
-    if (!r->board->has_curves || r->board->divides_variants || v == NULL || !v->has_rates)
+    if (r->board->divides_variants || !v->has_rates)
         return false;
     for (uint32_t i = 0; i < v->count; i++)
         if (rate_count(&v->facts[i].rate) > 0)

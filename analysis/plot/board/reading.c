@@ -417,6 +417,8 @@ bool board_read(struct database *database, struct board_plan *plan,
                                 "the values of %s are no numbers, so their axis cannot be "
                                 "logarithmic; use --log y or none",
                                 plan->x.key);
+    if (runs_verdict(database, plan->runs, failure) == NULL)
+        return false;
     plan_group(plan, chart);
     b->series_count = plan->runs->series_count;
     b->facet_count = factors_levels(&plan->factors, FACTOR_PANEL);
@@ -427,8 +429,6 @@ bool board_read(struct database *database, struct board_plan *plan,
     if (!has_room(&r))
         return false;
     place_runs(&r);
-    if (b->has_curves && runs_verdict(database, plan->runs, failure) == NULL)
-        return false;
     if (b->divides_variants)
         note_runs(&r);
     b->choice = find_choice(&r);

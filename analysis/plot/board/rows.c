@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/plot/board/layout.h"
+#include "analysis/rate/words.h"
 #include "analysis/record/labels.h"
 
 #define PANEL_GAP 1.5
@@ -151,9 +152,15 @@ double rows_usual_width(const struct board *b)
     return fmax(width, USUAL_WIDTH);
 }
 
+/* A rate of 0 lies at the first tick. */
+static double drawn_value(const struct column *c, double value)
+{
+    return c->panel->kind == PANEL_RATE ? fmax(value, c->ruler.ticks->at) : value;
+}
+
 static double place_of(const struct column *c, double value)
 {
-    return ruler_place(&c->ruler, ruler_clip(&c->ruler, value));
+    return ruler_place(&c->ruler, ruler_clip(&c->ruler, drawn_value(c, value)));
 }
 
 static bool ticks_have_room(const struct sheet *s, const struct column *c)
@@ -164,6 +171,20 @@ static bool ticks_have_room(const struct sheet *s, const struct column *c)
             return false;
     }
     return true;
+}
+
+/* The names of rates are too long for a short axis, and each row has its own. So only the limit
+ * gets one. */
+static void name_only_limit(const struct board *b, struct column *c)
+{
+    c->ruler.ticks->label = phrase_format("%s", "");
+    c->ruler.count = 1;
+    for (unsigned at = 0; at < board_cell_count(b) && c->ruler.count == 1; at++) {
+        const struct rate_limit limit = {.per_day = c->panel->cells[at].limit};
+        if (ruler_holds(&c->ruler, limit.per_day))
+            c->ruler.ticks[c->ruler.count++] = (struct tick){
+                limit.per_day, phrase_format("limit: %s", rate_limit_words(limit).text)};
+    }
 }
 
 /* The longest axis that leaves room for all texts, with as many ticks as fit. */
@@ -181,7 +202,9 @@ static void choose_axis(const struct table_part *t, struct column *c)
                                  (c->width - texts_width(t->sheet, &bar)) / place_of(c, bar.reach));
         }
     } while (steps >= 2 && !ticks_have_room(t->sheet, c));
-    if (!ticks_have_room(t->sheet, c)) {
+    if (c->panel->kind == PANEL_RATE) {
+        name_only_limit(t->board, c);
+    } else if (!ticks_have_room(t->sheet, c)) {
         c->ruler.ticks[1] = c->ruler.ticks[c->ruler.count - 1];
         c->ruler.count = 2;
     }
@@ -291,8 +314,8 @@ static void write_letters(const struct table_part *t, const struct column *c, st
                           double y)
 {
     const double cells = c->length / LETTERS_CELL;
-    const unsigned length
-        = cell_has_value(bar.cell) ? (unsigned) lround(cells * place_of(c, bar.end)) : 0;
+    const bool has_bar = cell_has_value(bar.cell) && bar.end > 0;
+    const unsigned length = has_bar ? (unsigned) lround(cells * place_of(c, bar.end)) : 0;
     struct arena arena = {0};
     char *letters = arena_array(&arena, length + 1, 1);
     for (unsigned i = 0; i < length; i++)
@@ -326,7 +349,7 @@ static void write_texts(const struct table_part *t, const struct column *c, cons
     const struct sheet *s = t->sheet;
     const struct bar bar = bar_of(t->board, c->panel, row->at);
     const struct board_cell *cell = bar.cell;
-    const double x = cell_has_value(cell) ? bar.reach : 0;
+    const double x = cell_has_value(cell) ? drawn_value(c, bar.reach) : 0;
     const double y = middle_of(t, row);
     const double offsets[] = {WORD_GAP, 2 * WORD_GAP + pen_width(s, cell->text, type_of(cell))};
     struct phrase places[2];
@@ -360,9 +383,9 @@ static bool write_data(const struct table_part *t, const struct column *c)
         if (!cell_has_value(bar.cell))
             continue;
         has_values = true;
-        fprintf(out, "%.9g %.9g %.9g %.9g %.2f 0x%s\n", bar.cell->value, bar.cell->low,
-                bar.cell->high, bar.end, middle_of(t, &row),
-                (c->panel->fill != NULL ? c->panel->fill : own) + 1);
+        fprintf(out, "%.9g %.9g %.9g %.9g %.2f 0x%s\n", drawn_value(c, bar.cell->value),
+                drawn_value(c, bar.cell->low), drawn_value(c, bar.cell->high), bar.end,
+                middle_of(t, &row), (c->panel->fill != NULL ? c->panel->fill : own) + 1);
     }
     fputs("END_OF_DATA\n", out);
     return has_values;
@@ -397,8 +420,9 @@ static void write_panel(const struct table_part *t, const struct column *c, doub
         return;
     const bool has_values = write_data(t, c);
     pen_ticks(s, 'x', c->ruler.ticks, has_values ? c->ruler.count : 0, true);
-    pen_free_ticks(s, 'x', has_values ? c->ruler.count : 0, c->ruler.is_logarithmic,
-                   pen_format(c->panel));
+    if (c->panel->kind != PANEL_RATE)
+        pen_free_ticks(s, 'x', has_values ? c->ruler.count : 0, c->ruler.is_logarithmic,
+                       pen_format(c->panel));
     fputs("unset grid\n", s->out);
     pen_begin_plot(s);
     if (has_values && c->ruler.from == 0)

@@ -1,0 +1,36 @@
+#!/usr/bin/env bash
+# plot_agrees.sh CONCLAVE: a plot shows the failures that `compare` reports, and under the same names.
+source "$(dirname "$0")/../../library"
+cd "$work"
+
+draws() { # options of plot; the gnuplot program is in plot.gp
+    ends_with 0 plot "$@" -o plot.gp
+}
+
+# ---- Rows that differ in their timeout have the rates of `compare` ----
+cat >stalls.yaml <<'YAML'
+duration: 60s
+algorithm: raft
+raft: {pre_vote: true, check_quorum: true}
+cluster: {nodes: 3}
+hiccups: [{pause: all, every: "exponential(1m)", for: "lognormal(300ms, 0.6)"}]
+faults: [{at: 30s, for: 20s, wait_for_leader: true, crash: leader}]
+YAML
+ends_with 0 sweep stalls.yaml --vary failure_timeout=200ms,2s --runs 10 --db rates.db
+says 'No choice' '~ too many false failovers'
+ends_with 0 compare rates.db --json
+judged=$(query "SELECT printf('%.4g', value ->> '\$.false_failovers_per_day.value') FROM answer, json_each(j, '\$[0].variants')")
+draws rates.db --csv rates.csv
+drawn=$(awk -F, '/^"false failovers per day"/ { printf "%.4g\n", $5 }' rates.csv)
+[ "$drawn" = "$judged" ] || fail "the plot has the rates '$drawn', but compare has '$judged'" rates.csv
+says '2 of 2 rows had too many false failovers'
+inside plot.gp says '"False failovers"'
+inside plot.gp omits 'Only' 'Runs with'
+draws rates.db --metric downtime.total
+says '2 of 2 rows had too many false failovers'
+
+# ---- A rate of 0 has a place on their logarithmic axis ----
+ends_with 0 sweep stalls.yaml --vary failure_timeout=200ms,8s --vary network.loss=0%,1% --runs 4 --db none.db
+draws none.db --series failure_timeout
+inside plot.gp says '"none seen"' '"limit: 1 a month"'
+inside plot.gp omits '^0 0 '
