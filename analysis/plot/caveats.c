@@ -16,6 +16,7 @@ void caveats_add(struct caveats *caveats, const struct plot_run *run)
     caveats->ended_early += run->ended_early;
     caveats->violation |= run->violation;
     caveats->split_brain |= run->split_brain;
+    caveats->late_writes |= run->late_writes;
     caveats->double_grants |= run->double_grants;
     caveats->stale_writes |= run->stale_writes;
     caveats->lost_writes |= run->lost_writes;
@@ -62,6 +63,7 @@ const char *caveats_hazard(struct chart *chart, struct caveats c)
 {
     const bool has[FAILURE_MARK_COUNT] = {[FAILURE_VIOLATION] = c.violation,
                                           [FAILURE_SPLIT_BRAIN] = c.split_brain,
+                                          [FAILURE_LATE_WRITES] = c.late_writes,
                                           [FAILURE_DOUBLE_GRANTS] = c.double_grants,
                                           [FAILURE_STALE_WRITES] = c.stale_writes,
                                           [FAILURE_LOST_WRITES] = c.lost_writes};

@@ -10,7 +10,8 @@
 struct caveats {                                     /* of a point, a cell or a series */
     unsigned runs, untested, never_led, ended_early; /* numbers of runs */
     /* In some run; see struct plot_run. */
-    bool violation, split_brain, double_grants, stale_writes, lost_writes, unmeasured_losses;
+    bool violation, split_brain, late_writes, double_grants, stale_writes, lost_writes;
+    bool unmeasured_losses;
     double simulated;           /* seconds of the complete runs */
     const struct plot_run *run; /* one of them */
 };

@@ -222,7 +222,7 @@ const struct verdict *runs_verdict(struct database *database, struct plot_runs *
     return runs->verdict;
 }
 
-/* As in `run`, a late write counts as split brain. */
+/* As in `compare`, split brain is an overlap of leaders, and late writes have their own name. */
 static void note_own_problems(struct plot_runs *runs, const struct contender *group)
 {
     for (const struct scores *own = group->runs; own < group->runs + group->run_count; own++) {
@@ -231,7 +231,8 @@ static void note_own_problems(struct plot_runs *runs, const struct contender *gr
             continue;
         const double *of = own->of;
         run->violation = of[SCORE_BROKEN] > 0;
-        run->split_brain = of[SCORE_SPLIT_BRAIN] > 0 || of[SCORE_LATE_WRITES] > 0;
+        run->split_brain = of[SCORE_SPLIT_BRAIN] > 0;
+        run->late_writes = of[SCORE_LATE_WRITES] > 0;
         run->double_grants = of[SCORE_DOUBLE_GRANTS] > 0;
         run->stale_writes = of[SCORE_STALE_WRITES] > of[SCORE_LATE_WRITES] + of[SCORE_LOST_WRITES];
         run->lost_writes = of[SCORE_LOST_WRITES] > 0;

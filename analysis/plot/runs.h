@@ -31,7 +31,7 @@ struct plot_run {
     unsigned parameter_count;
     uint32_t group; /* the run's group in `compare`; GROUP_NONE for a run that is stored twice */
     /* What was unsafe. `stale_writes` are only those that the other problems do not explain. */
-    bool violation, split_brain, double_grants, stale_writes, lost_writes;
+    bool violation, split_brain, late_writes, double_grants, stale_writes, lost_writes;
     bool has_workload;
     bool unmeasured_losses; /* its variant cannot count lost writes, and another one lost some */
     double timeout;         /* in s; 0: unknown, equal in all groups, or shown by their names */

@@ -47,11 +47,8 @@ void failures_find_hazards(const struct board_reading *r)
             all[r->places[i]].time
                 += r->scores[i]->of[SCORE_SPLIT_BRAIN] / r->caveats[r->places[i]].runs;
     for (unsigned at = 0; at < board_cell_count(b); at++) {
-        const struct caveats *c = &r->caveats[at];
-        all[at].name = caveats_hazard(r->chart, *c);
+        all[at].name = caveats_hazard(r->chart, r->caveats[at]);
         all[at].text = chart_words(r->chart, "%s", measure_time(all[at].time, false, 1).text);
-        if (c->split_brain && !c->violation && all[at].time == 0)
-            all[at].name = chart_words(r->chart, "%s (late write)", all[at].name);
     }
     b->hazards = all;
     name_unsafe_series(r);
@@ -100,18 +97,20 @@ void failures_blame_designs(const struct board_reading *r)
 
 /* ---- Shares of the runs ---------------------------------------------------------------------- */
 
-/* How much of a problem a run had; 0: none. As in `run`, a late write counts as split brain. */
+/* How much of a problem a run had; 0: none. */
 static double size_in_run(const struct board_reading *r, unsigned i, unsigned kind)
 {
     const struct plot_run *run = &r->plan->runs->runs[i];
     const double *of = r->scores[i]->of;
+    const struct variant_facts *facts = &r->plan->runs->verdict->facts[run->group];
     const bool is_down = of[SCORE_STAYS_DOWN] > 0;
     const bool stays_down
         = run->never_led
           || (is_down && defect_stays_down(&r->plan->runs->contenders->all[run->group].problems));
     const double sizes[KIND_COUNT] = {
         [FAILURE_VIOLATION] = of[SCORE_BROKEN],
-        [FAILURE_SPLIT_BRAIN] = of[SCORE_SPLIT_BRAIN] + of[SCORE_LATE_WRITES],
+        [FAILURE_SPLIT_BRAIN] = of[SCORE_SPLIT_BRAIN],
+        [FAILURE_LATE_WRITES] = facts->shows_late_writes ? of[SCORE_LATE_WRITES] : 0,
         [FAILURE_DOUBLE_GRANTS] = of[SCORE_DOUBLE_GRANTS],
         [FAILURE_STALE_WRITES] = run->stale_writes ? of[SCORE_STALE_WRITES] : 0,
         [FAILURE_LOST_WRITES] = of[SCORE_LOST_WRITES],
@@ -175,8 +174,7 @@ static unsigned count_problem(const struct board_reading *r, unsigned kind, stru
         if (size == 0)
             continue;
         tallies[r->places[i]].hits++;
-        tallies[r->places[i]].size
-            += kind == FAILURE_SPLIT_BRAIN ? r->scores[i]->of[SCORE_SPLIT_BRAIN] : size;
+        tallies[r->places[i]].size += size;
     }
     const char *noun
         = board_words(chart, kind == ENDED_EARLY ? "an early end" : mark_words[kind].noun);
@@ -222,7 +220,8 @@ void failures_count(struct board_reading *r)
     bool has_split_brain = false;
     for (unsigned at = 0; at < board_cell_count(r->board); at++) {
         cells += r->caveats[at].runs > 0;
-        has_split_brain |= r->caveats[at].split_brain;
+        /* The metric `split_brain` also counts late writes. */
+        has_split_brain |= r->caveats[at].split_brain || r->caveats[at].late_writes;
     }
     r->problems = arena_array(&r->chart->arena, KIND_COUNT, sizeof *r->problems);
     for (unsigned kind = 0; kind < KIND_COUNT; kind++) {

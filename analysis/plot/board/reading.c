@@ -50,12 +50,13 @@ static void place_runs(struct board_reading *r)
         if (grid.x != NULL && axis_find(grid.x, &runs->runs[i]) == grid.x->count)
             caveats_add(&without, &runs->runs[i]);
     }
+    const char *hazard = caveats_hazard(r->chart, without) != NULL ? "; some were unsafe" : "";
     if (without.runs > 0)
         chart_caution(r->chart,
                       chart_words(r->chart, "Left out: %s whose variant does not set “%s”%s",
                                   phrase_counted(without.runs, "run").text,
                                   caption_key(arena, plan->x.key),
-                                  without.split_brain ? "; split brain occurred there" : ""));
+                                  without.split_brain ? "; split brain occurred there" : hazard));
     r->board->omits_runs = without.runs > 0 || r->chart->omission != NULL;
     for (const struct caveats *c = caveats; c < caveats + board_cell_count(r->board); c++)
         r->board->divides_variants

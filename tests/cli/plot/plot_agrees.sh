@@ -34,3 +34,21 @@ ends_with 0 sweep stalls.yaml --vary failure_timeout=200ms,8s --vary network.los
 draws none.db --series failure_timeout
 inside plot.gp says '"none seen"' '"limit: 1 a month"'
 inside plot.gp omits '^0 0 '
+
+# ---- Late writes without an overlap are not drawn as split brain ----
+cat >pause.yaml <<'YAML'
+algorithm: raft
+failure_timeout: 5s
+cluster: {nodes: 3}
+workload: {interval: 100ms, duration: 100ms, guard: none}
+duration: 100s
+faults: [{at: 60s, for: 20s, pause: leader}]
+YAML
+ends_with 0 sweep pause.yaml --vary workload.guard=none,fencing --vary network.latency=1ms,2ms,3ms --runs 2 --db late.db
+matches '^  Split brain: +none' '^  Late writes: +workload.guard=none'
+draws late.db --csv late.csv
+inside plot.gp says '"Runs with late writes"' '(late writes)"'
+inside plot.gp omits 'label.*split brain'
+inside late.csv omits 'split brain'
+says '3 of 6 points had late writes'
+omits 'had split brain' # nor that no run had any: the metric `split_brain` counts late writes

@@ -7,7 +7,7 @@ draws() { # options of plot; the gnuplot program is in plot.gp
     ends_with 0 plot "$@" -o plot.gp
 }
 
-# ---- As in `run`, a late write without an overlap is split brain ----
+# ---- Each kind names late writes without an overlap ----
 cat >pause.yaml <<'YAML'
 algorithm: raft
 failure_timeout: 5s
@@ -20,11 +20,11 @@ YAML
 ends_with 0 sweep pause.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5 --runs 2 --db late.db
 for kind in overview sensitivity downtime trade-off heatmap; do
     draws late.db --kind $kind
-    inside plot.gp matches '^set label.*split brain'
+    inside plot.gp matches '^set label.*late writes'
 done
 draws late.db --csv late.csv
-inside plot.gp says '"+ split brain (late write)"'
-drawn=$(awk -F, '/^"share of runs with split brain"/ { sum += $5 * $8 } END { print sum }' late.csv)
+inside plot.gp says '"+ late writes"'
+drawn=$(awk -F, '/^"share of runs with late writes"/ { sum += $5 * $8 } END { print sum }' late.csv)
 [ "$drawn" = "$(sqlite3 late.db "SELECT count(*) FROM metric WHERE name = 'split_brain' AND value > 0")" ] || fail "$drawn runs" late.csv
 
 # ---- What a variant cannot measure is not "none" ----

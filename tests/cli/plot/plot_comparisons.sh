@@ -85,7 +85,7 @@ inside plot.gp says 'not measured'
 # ---- A late write without an overlap has no length ----
 ends_with 0 sweep writes.yaml "${all[@]}" --each-fault --set workload.guard=none --db late.db
 draws late.db --size 1200 --variant raft --variant lease
-inside plot.gp matches '". split brain .late write.".*#A81C0C' # the paused Raft leader
+inside plot.gp matches '". late writes".*#A81C0C' # the paused Raft leader
 
 # ---- Bold text in an SVG has the fonts of the other text ----
 if installed gnuplot; then
