@@ -86,6 +86,7 @@ struct board_hazard {
     const char *name; /* "split brain"; NULL: no run was unsafe */
     double time;      /* with two leaders, as the mean of all runs */
     const char *text; /* that time in words */
+    bool is_worse;    /* than split brain, so `name` is not that of the time */
 };
 
 struct board {

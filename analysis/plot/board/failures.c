@@ -48,6 +48,7 @@ void failures_find_hazards(const struct board_reading *r)
                 += r->scores[i]->of[SCORE_SPLIT_BRAIN] / r->caveats[r->places[i]].runs;
     for (unsigned at = 0; at < board_cell_count(b); at++) {
         all[at].name = caveats_hazard(r->chart, r->caveats[at]);
+        all[at].is_worse = r->caveats[at].violation;
         all[at].text = chart_words(r->chart, "%s", measure_time(all[at].time, false, 1).text);
     }
     b->hazards = all;

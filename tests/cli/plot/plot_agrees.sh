@@ -52,3 +52,8 @@ inside plot.gp omits 'label.*split brain'
 inside late.csv omits 'split brain'
 says '3 of 6 points had late writes'
 omits 'had split brain' # nor that no run had any: the metric `split_brain` counts late writes
+
+# ---- A red bar is the time of split brain, also beside a violated invariant ----
+ends_with 0 sweep quorum-count --runs 2 --db quorum.db
+draws quorum.db
+inside plot.gp matches '"\+ [0-9.]+ s split brain \+ invariant violated"'
