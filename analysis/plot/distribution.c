@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/join.h"
 #include "analysis/base/phrase.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/legend.h"
@@ -220,20 +221,39 @@ static bool write_name(const struct sample_plot *d, struct chart_panel *panel, u
 }
 
 /* Marks the percentiles, and says at the end of a curve that the longest time is a lower bound. */
-static void write_marks(const struct sample_plot *d, struct chart_panel *panel, unsigned series)
+/* Returns how many of the percentiles have a mark; these are the first ones. */
+static unsigned write_marks(const struct sample_plot *d, struct chart_panel *panel, unsigned series)
 {
     static const double marked[] = {0.5, 0.9, 0.99};
+    unsigned count = 0;
     const struct lengths *s = &d->samples[series];
     const double ended = (double) (s->count - s->open) / (double) s->count;
-    for (size_t k = 0; k < sizeof marked / sizeof *marked; k++)
+    for (size_t k = 0; k < sizeof marked / sizeof *marked; k++) {
+        const bool has_mark = marked[k] <= ended && is_shown(s, marked[k]);
         CHART_ROW(d->chart, series + 1, scale_value(&d->x, lengths_at(s, marked[k]).value),
-                  marked[k] <= ended && is_shown(s, marked[k]) ? height_of(d, 100 * marked[k])
-                                                               : (double) NAN);
+                  has_mark ? height_of(d, 100 * marked[k]) : (double) NAN);
+        count += has_mark;
+    }
     if (s->open > 0)
         chart_add_tag(d->chart, panel,
                       (struct chart_tag){
                           scale_value(&d->x, lengths_at(s, 1).value), height_of(d, 100 * ended),
                           .text = chart_words(d->chart, "%s", text_at(d, s, 1).text)});
+    return count;
+}
+
+static void write_all_marks(const struct sample_plot *d, struct chart_panel *panel)
+{
+    static const char *const names[] = {"p50", "p90", "p99"};
+    unsigned most = 0;
+    chart_block(d->chart, "marks");
+    for (unsigned i = 0; i < d->runs->series_count; i++) {
+        const unsigned count = d->samples[i].count > 0 ? write_marks(d, panel, i) : 0;
+        most = count > most ? count : most;
+    }
+    chart_block_end(d->chart);
+    if (most > 0)
+        chart_note(d->chart, "Marks: %s.", join_list(&d->chart->arena, names, most, " and "));
 }
 
 /* Writes both corners of each step. With `steps`, gnuplot 5.4 begins the dashes anew at each. */
@@ -294,12 +314,7 @@ static void write_curves(const struct sample_plot *d)
         chart_series_end(chart);
     }
     chart_block_end(chart);
-    chart_block(chart, "marks");
-    for (unsigned i = 0; i < d->runs->series_count; i++)
-        if (d->samples[i].count > 0)
-            write_marks(d, panel, i);
-    chart_block_end(chart);
-    chart_note(chart, "Marks: p50, p90 and p99.");
+    write_all_marks(d, panel);
     const unsigned tags = panel->tag_count;
     bool have_room = true;
     for (unsigned i = 0; i < d->runs->series_count; i++)

@@ -57,3 +57,10 @@ omits 'had split brain' # nor that no run had any: the metric `split_brain` coun
 ends_with 0 sweep quorum-count --runs 2 --db quorum.db
 draws quorum.db
 inside plot.gp matches '"\+ [0-9.]+ s split brain \+ invariant violated"'
+
+# ---- The caption names only the percentiles that have a mark ----
+draws rates.db --kind distribution --style cdf
+says 'Marks: p50.'
+ends_with 0 sweep quickstart --runs 60 --db many.db
+draws many.db --kind distribution --style cdf
+says 'Marks: p50 and p90.'
