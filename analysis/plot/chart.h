@@ -172,8 +172,8 @@ void chart_note(struct chart *chart, const char *format, ...) __attribute__((for
  * chart. */
 void chart_entry(struct chart *chart, struct chart_entry entry);
 void chart_remark(struct chart *chart, const char *text); /* an entry without a sample */
-/* A warning, without its full stop, that the comparison is unfair or untested. Only these stand
- * below the plot. */
+/* A warning, without its full stop, that the comparison is unfair or untested, or that a goal
+ * fails. Only these stand below the plot. */
 void chart_caution(struct chart *chart, const char *text);
 /* What was simulated, and all notes; "" if there is nothing to say. It lives in the chart. */
 const char *chart_caption(struct chart *chart);

@@ -61,6 +61,7 @@ struct board_panel {
     const char *size_name;            /* of that problem: "time" or "count"; or NULL */
     const char *fill;                 /* of its bars; NULL: the colours of the rows */
     bool adds_split_brain;            /* its bars continue in red, by that time */
+    bool counts_missed_goals;         /* its problem is a failed expectation or step */
     bool is_logarithmic;
     bool has_guides; /* for growth with n, n log n and n² */
     struct board_range range;

@@ -188,7 +188,8 @@ static unsigned count_problem(const struct board_reading *r, unsigned kind, stru
         .problem = noun,
         .name = chart_words(chart, "share of runs with %s", noun),
         .cells = arena_array(&chart->arena, board_cell_count(b), sizeof(struct board_cell)),
-        .fill = fill_of(kind, p->is_unsafe)};
+        .fill = fill_of(kind, p->is_unsafe),
+        .counts_missed_goals = kind == FAILURE_MISSED_GOAL};
     if (p->is_unsafe && kind != FAILURE_VIOLATION)
         p->panel.size_name = kind == FAILURE_SPLIT_BRAIN ? "time" : "count";
     unsigned cells = 0;

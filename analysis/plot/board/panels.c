@@ -228,40 +228,6 @@ static bool add_overlaid(const struct board_reading *r)
     return good;
 }
 
-/* Of all variants, also those that the plot leaves out. */
-static unsigned count_verdicts(const struct board_plan *plan, const char *objective,
-                               enum objective_result result)
-{
-    unsigned count = 0;
-    for (uint32_t group = 0; group < plan->runs->groups->count; group++)
-        for (size_t i = 0; i < plan->objectives[group].count; i++) {
-            const struct objective_verdict *v = &plan->objectives[group].all[i];
-            count += v->result == result && strcmp(v->text, objective) == 0;
-        }
-    return count;
-}
-
-static void tell_objective(const struct board_reading *r, const char *objective)
-{
-    const unsigned failed = count_verdicts(r->plan, objective, OBJECTIVE_FAIL);
-    const unsigned undecided = count_verdicts(r->plan, objective, OBJECTIVE_TOO_FEW_RUNS)
-                               + count_verdicts(r->plan, objective, OBJECTIVE_NOT_TESTED);
-    chart_note(r->chart, "The objective “%s” %s in %u of %s.",
-               caption_objective(&r->chart->arena, objective),
-               failed > 0 ? "fails" : "is undecided", failed > 0 ? failed : undecided,
-               phrase_counted(r->plan->runs->groups->count, "variant").text);
-}
-
-/* The marks do not suffice: an objective can lack a panel, and a variant a cell or a value. */
-static void tell_unmet_objectives(const struct board_reading *r)
-{
-    const struct objective_verdicts *all = r->plan->objectives;
-    for (uint32_t group = 0; all != NULL && group < r->plan->runs->groups->count; group++)
-        for (size_t i = 0; i < all[group].count; i++)
-            if (all[group].all[i].result != OBJECTIVE_PASS)
-                tell_objective(r, all[group].all[i].text);
-}
-
 bool panels_choose(struct board_reading *r)
 {
     const struct board *b = r->board;
@@ -270,6 +236,5 @@ bool panels_choose(struct board_reading *r)
     if (b->panel_count == 0 && !add_if(r, metric_of("messages_per_second"), always))
         return false;
     failures_count(r);
-    tell_unmet_objectives(r);
     return add_second(r) && (r->plan->metric_count > 0 || add_overlaid(r));
 }

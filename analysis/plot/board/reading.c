@@ -440,6 +440,7 @@ bool board_read(struct database *database, struct board_plan *plan,
         return false;
     if (plan->metric_count == 0 && is_empty(b))
         return chart_empty(chart, "no run has a headline metric");
+    goals_tell_missed(&r);
     title_choose(&r);
     b->shows_untested = shows_untested(&r);
     for (struct board_panel *p = b->panels; p < b->panels + b->panel_count; p++)

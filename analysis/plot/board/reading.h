@@ -61,6 +61,10 @@ struct board_panel failures_rates(const struct board_reading *r, const struct ve
  * False with r->failure. */
 bool faults_describe_blocks(const struct board_reading *r);
 
+/* goals.c: names the missed goals in the notes, and warns of a failure that none of the chosen
+ * panels shows. */
+void goals_tell_missed(const struct board_reading *r);
+
 /* title.c: gives the finished board its title, which states the choice if there is one. */
 void title_choose(const struct board_reading *r);
 

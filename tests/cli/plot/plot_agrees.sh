@@ -64,3 +64,37 @@ says 'Marks: p50.'
 ends_with 0 sweep quickstart --runs 60 --db many.db
 draws many.db --kind distribution --style cdf
 says 'Marks: p50 and p90.'
+
+# ---- A failed objective is in the picture, also if its metric has no panel ----
+ends_with 1 sweep stalls.yaml --vary failure_timeout=200ms,1s,2s --runs 10 --db slow.db \
+    --set 'objectives=[failover_time.p50 < 700ms]'
+draws slow.db --size 2000
+inside plot.gp says '"False failovers"' 'fails in 2 of 3 variants'
+draws slow.db --size 2000 --metric failover_time.p50
+inside plot.gp omits 'fails in' # the panel has the marks
+ends_with 1 sweep stalls.yaml --vary failure_timeout=200ms,300ms,400ms --runs 10 --db often.db \
+    --set 'objectives=[false_failovers < 1/month]'
+draws often.db --size 2000
+inside plot.gp says '"too many"'
+inside plot.gp omits 'fails in' # the panel has its limit
+
+# ---- So is a failed expectation, also if no single run is to blame ----
+expects() { # STATUS EXPECTATIONS
+    rm -f expect.db
+    ends_with "$1" sweep stalls.yaml --set failure_timeout=5s --vary cluster.nodes=3,5,7 --runs 2 --db expect.db --set "expect=$2"
+    draws expect.db --size 2000
+}
+expects 1 '[{sometimes: elections > 50}]'
+says 'sometimes: elections > 50” fails in 3 of 3 variants'
+inside plot.gp says 'sometimes: elections > 50' 'fails in 3 of 3 variants'
+expects 1 '[{sometimes: elections > 50}, {sometimes: elections > 60}]'
+says 'elections > 60'
+inside plot.gp says '(and 1 more goal)'
+inside plot.gp omits 'elections > 60'
+expects 0 '[{sometimes: elections > 0}]'
+omits 'fails in'
+expects 1 '[elections > 50]'
+inside plot.gp says '"Runs with a missed goal"'
+inside plot.gp omits 'fails in'
+draws expect.db --size 2000 --metric downtime.total
+inside plot.gp says 'fails in 3 of 3 variants'
