@@ -48,12 +48,12 @@ struct bar {
     struct phrase hazard; /* in red, after the value */
 };
 
-/* In a block with more than two red bars, the first one has the name for all. */
+/* In a block with more than two such red bars, the first one has the name for all. */
 static bool shares_name(const struct board *b, unsigned at)
 {
     unsigned earlier = 0, all = 0;
     for (unsigned other = at % b->facet_count; other < board_cell_count(b); other += b->facet_count)
-        if (b->hazards[other].time > 0) {
+        if (b->hazards[other].time > 0 && !b->hazards[other].is_worse) {
             earlier += other < at;
             all++;
         }
@@ -67,10 +67,12 @@ static struct bar bar_of(const struct board *b, const struct board_panel *p, uns
     struct bar bar = {&p->cells[at], .end = p->cells[at].value};
     if (p->adds_split_brain && hazard->time > 0 && cell_has_value(bar.cell)) {
         bar.end += hazard->time;
-        const char *name = shares_name(b, at) ? "" : " " LABEL_SPLIT_BRAIN;
-        bar.hazard = hazard->is_worse
-                         ? phrase_format("+ %s%s + %s", hazard->text, name, hazard->name)
-                         : phrase_format("+ %s%s", hazard->text, name);
+        if (hazard->is_worse) /* one column has no room for both names; the heading has the first */
+            bar.hazard = phrase_format("+ %s + %s", hazard->text, hazard->name);
+        else if (shares_name(b, at))
+            bar.hazard = phrase_format("+ %s", hazard->text);
+        else
+            bar.hazard = phrase_format("+ %s %s", hazard->text, hazard->name);
     } else if (p == b->panels && hazard->name != NULL) {
         bar.hazard = phrase_format("+ %s", hazard->name);
     }

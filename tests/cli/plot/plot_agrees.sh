@@ -55,8 +55,9 @@ omits 'had split brain' # nor that no run had any: the metric `split_brain` coun
 
 # ---- A red bar is the time of split brain, also beside a violated invariant ----
 ends_with 0 sweep quorum-count --runs 2 --db quorum.db
-draws quorum.db
-inside plot.gp matches '"\+ [0-9.]+ s split brain \+ invariant violated"'
+draws quorum.db --size 8.5cm
+inside plot.gp matches '"Downtime \+ split brain"' '"\+ [0-9.]+ s \+ invariant violated"'
+omits 'font is reduced'
 
 # ---- The caption names only the percentiles that have a mark ----
 draws rates.db --kind distribution --style cdf
