@@ -158,10 +158,13 @@ static enum exit_status show(const struct plot_kind *kind, struct chart *chart,
         chart_omit_setup(chart);
     if (!write_all(kind, chart, to, &failure))
         return cli_fail_with(&failure);
+    const bool is_drawn = to->picture != NULL || to->terminal;
+    for (unsigned i = 0; !is_drawn && i < chart->caution_count; i++)
+        (void) cli_say("warning: %s", chart->cautions[i]);
     if (chart->answer != NULL)
         chart_note(chart, "The answer of `compare`: %s", chart->answer);
     const char *caption = chart_caption(chart);
-    if (*caption != '\0' && (to->picture != NULL || to->terminal))
+    if (*caption != '\0')
         (void) cli_say("caption: %s", caption);
     if (to->picture != NULL)
         say_what_lacks_room(chart, &to->format);

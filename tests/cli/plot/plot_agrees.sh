@@ -99,3 +99,11 @@ inside plot.gp says '"Runs with a missed goal"'
 inside plot.gp omits 'fails in'
 draws expect.db --size 2000 --metric downtime.total
 inside plot.gp says 'fails in 3 of 3 variants'
+
+# ---- The CSV alone has the caption, with the warnings that a picture would have ----
+echo '{duration: 4s, cluster: {nodes: 3}, algorithm: raft, faults: [{at: 1s, for: 2s, isolate: leader}]}' >short.yaml
+ends_with 0 sweep short.yaml --set network.latency=50ms --set bully.message_delay=10ms --vary algorithm=raft,bully \
+    --runs 1 --db unfair.db
+says 'may be unfair to bully'
+ends_with 0 plot unfair.db --csv unfair.csv
+says 'may be unfair to' 'is shorter than the latency'
