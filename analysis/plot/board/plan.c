@@ -2,6 +2,9 @@
 
 #include <string.h>
 
+#include "analysis/compare/answer/marks.h"
+#include "analysis/compare/answer/verdict.h"
+
 #define FACETS_MAX 16u
 #define ROWS_MAX 120u
 
@@ -242,22 +245,18 @@ static void drop_groups(struct plot_runs *runs, const bool *is_dropped)
     runs->count = kept;
 }
 
-static void tell_fixed(struct chart *chart, const struct factors *f, const struct contenders *all)
+static void tell_fixed(struct chart *chart, const struct factors *f, const struct verdict *v)
 {
     unsigned unsafe = 0;
     if (factors_first(f, FACTOR_FIXED) == NULL)
         return;
-    for (uint32_t i = 0; i < all->count; i++) {
-        const struct problems *problems = &all->all[i].problems;
-        unsafe += !factors_show(f, i)
-                  && (problems_have(problems, PROBLEM_SPLIT_BRAIN)
-                      || problems_have(problems, PROBLEM_LOST_WRITES));
-    }
+    for (uint32_t i = 0; i < v->count; i++)
+        unsafe += !factors_show(f, i) && marks_have_sign(v, i, SIGN_UNSAFE);
     chart->omission = chart_words(chart, "Only for %s; --variant selects other values",
                                   factors_fixed_name(f, &chart->arena));
     if (unsafe > 0)
-        chart->omission = chart_words(chart, "%s. Not shown: %s with split brain or lost writes",
-                                      chart->omission, phrase_counted(unsafe, "variant").text);
+        chart->omission = chart_words(chart, "%s. Not shown: %s", chart->omission,
+                                      phrase_counted(unsafe, "unsafe variant").text);
 }
 
 /* Only one factor, or the settings that the seeds draw, can give so many. */
@@ -331,7 +330,7 @@ void plan_group(struct board_plan *plan, struct chart *chart)
     const bool *repeats = merge_names(plan, &chart->arena);
     while (!has_room(plan) && factors_fix_last(f, plan->kept))
         continue;
-    tell_fixed(chart, f, plan->runs->contenders);
+    tell_fixed(chart, f, runs->verdict);
     if (repeats != NULL) {
         chart_note(chart, "Variants with identical runs are drawn once.");
         drop_groups(runs, repeats);

@@ -42,7 +42,7 @@ bool plan_curves(struct board_plan *plan, const struct plot_request *request, st
                  struct failure *failure);
 
 /* Divides the runs into series and facets. Leaves out the variants that only repeat others, or that
- * find no room, and says so in the chart. */
+ * find no room, and says so in the chart. The runs must have their verdict. */
 void plan_group(struct board_plan *plan, struct chart *chart);
 
 #endif

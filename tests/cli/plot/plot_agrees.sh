@@ -107,3 +107,11 @@ ends_with 0 sweep short.yaml --set network.latency=50ms --set bully.message_dela
 says 'may be unfair to bully'
 ends_with 0 plot unfair.db --csv unfair.csv
 says 'may be unfair to' 'is shorter than the latency'
+
+# ---- A plot that omits variants counts each unsafe one, also without split brain ----
+echo '{duration: 1s, cluster: {nodes: 3}, algorithm: raft}' >calm.yaml
+ends_with 1 sweep calm.yaml --runs 1 --db omits.db --vary raft.pre_vote=false,true --vary network.loss=0%,1%,2% \
+    --vary network.latency=1ms,2ms,3ms,4ms,5ms --vary cluster.nodes=3,4,5 --vary raft.quorum=majority,1
+draws omits.db --series raft.pre_vote --x network.loss --size 2000
+unsafe=$(sqlite3 omits.db 'SELECT count(DISTINCT run_id) FROM violation')
+inside plot.gp says "Not shown: $unsafe unsafe variants"
