@@ -5,25 +5,23 @@
 #include "analysis/compare/answer/verdict.h"
 #include "analysis/plot/board/reading.h"
 
-struct unshown {       /* the failed goals that no panel shows */
-    const char *first; /* the sentence about it; NULL if there is none */
+struct unshown { /* the failed goals that no panel shows */
     unsigned count;
+    const char *first;
+    unsigned variants; /* that fail the first one */
 };
 
-static const char *tell(const struct board_reading *r, const char *goal, const char *outcome,
-                        unsigned variants)
+static struct phrase of_variants(const struct board_reading *r, unsigned count)
 {
-    const char *sentence
-        = arena_format(&r->chart->arena, "The %s %s in %u of %s", goal, outcome, variants,
-                       phrase_counted(r->plan->runs->groups->count, "variant").text);
-    chart_note(r->chart, "%s.", sentence);
-    return sentence;
+    return phrase_format("%u of %s", count,
+                         phrase_counted(r->plan->runs->groups->count, "variant").text);
 }
 
-static void add_unshown(struct unshown *unshown, const char *sentence)
+static void add_unshown(struct unshown *unshown, const char *goal, unsigned variants)
 {
-    if (unshown->count++ == 0)
-        unshown->first = sentence;
+    if (unshown->count == 0)
+        *unshown = (struct unshown){.first = goal, .variants = variants};
+    unshown->count++;
 }
 
 /* ---- Objectives ------------------------------------------------------------------------------ */
@@ -61,15 +59,15 @@ static struct objective_tally tally_objective(const struct board_reading *r, con
 static void tell_objective(const struct board_reading *r, const struct objective_verdict *v,
                            struct unshown *unshown)
 {
-    struct arena *arena = &r->chart->arena;
     const struct objective_tally t = tally_objective(r, v->text);
     if (t.first != v)
         return;
-    const char *goal = arena_format(arena, "objective “%s”", caption_objective(arena, v->text));
-    const char *sentence = t.failed > 0 ? tell(r, goal, "fails", t.failed)
-                                        : tell(r, goal, "is undecided", t.undecided);
+    const char *goal = caption_objective(&r->chart->arena, v->text);
+    chart_note(r->chart, "The objective “%s” %s in %s.", goal,
+               t.failed > 0 ? "fails" : "is undecided",
+               of_variants(r, t.failed > 0 ? t.failed : t.undecided).text);
     if (t.lacks_panel)
-        add_unshown(unshown, sentence);
+        add_unshown(unshown, goal, t.failed);
 }
 
 /* ---- Expectations and steps ------------------------------------------------------------------ */
@@ -85,18 +83,17 @@ static bool shows_failed_runs(const struct board *b)
 static void tell_expectation(const struct board_reading *r, const struct checks *checks,
                              const struct checked_expectation *e, struct unshown *unshown)
 {
-    struct arena *arena = &r->chart->arena;
     unsigned failed = 0;
     for (uint32_t i = 0; i < checks->variant_count; i++)
         failed += e->of[i] != NULL && e->of[i]->result == CHECK_FAILED;
     if (failed == 0)
         return;
-    const char *goal
-        = arena_format(arena, "%s “%s”", e->all.kind == EXPECTED_STEP ? "step" : "expectation",
-                       checked_goal_line(arena, &e->all, checks->rules).subject);
-    const char *sentence = tell(r, goal, "fails", failed);
-    if (!checked_goal_blames_runs(&e->all) || !shows_failed_runs(r->board))
-        add_unshown(unshown, sentence);
+    const char *goal = checked_goal_line(&r->chart->arena, &e->all, checks->rules).subject;
+    chart_note(r->chart, "The %s “%s” fails in %s.",
+               e->all.kind == EXPECTED_STEP ? "step" : "expectation", goal,
+               of_variants(r, failed).text);
+    if (e->all.kind == EXPECTED_SOMETIMES || !shows_failed_runs(r->board))
+        add_unshown(unshown, goal, failed);
 }
 
 void goals_tell_missed(const struct board_reading *r)
@@ -112,6 +109,7 @@ void goals_tell_missed(const struct board_reading *r)
         return;
     const struct phrase others
         = phrase_format(" (and %s)", phrase_counted(unshown.count - 1, "more goal").text);
-    chart_caution(r->chart, arena_format(&r->chart->arena, "FAIL: %s%s", unshown.first,
+    chart_caution(r->chart, arena_format(&r->chart->arena, "FAIL in %s: “%s”%s",
+                                         of_variants(r, unshown.variants).text, unshown.first,
                                          unshown.count > 1 ? others.text : ""));
 }

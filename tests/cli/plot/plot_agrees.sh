@@ -70,14 +70,14 @@ says 'Marks: p50 and p90.'
 ends_with 1 sweep stalls.yaml --vary failure_timeout=200ms,1s,2s --runs 10 --db slow.db \
     --set 'objectives=[failover_time.p50 < 700ms]'
 draws slow.db --size 2000
-inside plot.gp says '"False failovers"' 'fails in 2 of 3 variants'
+inside plot.gp says '"False failovers"' 'FAIL in 2 of 3 variants'
 draws slow.db --size 2000 --metric failover_time.p50
-inside plot.gp omits 'fails in' # the panel has the marks
+inside plot.gp omits 'FAIL in' # the panel has the marks
 ends_with 1 sweep stalls.yaml --vary failure_timeout=200ms,300ms,400ms --runs 10 --db often.db \
     --set 'objectives=[false_failovers < 1/month]'
 draws often.db --size 2000
 inside plot.gp says '"too many"'
-inside plot.gp omits 'fails in' # the panel has its limit
+inside plot.gp omits 'FAIL in' # the panel has its limit
 
 # ---- So is a failed expectation, also if no single run is to blame ----
 expects() { # STATUS EXPECTATIONS
@@ -87,18 +87,19 @@ expects() { # STATUS EXPECTATIONS
 }
 expects 1 '[{sometimes: elections > 50}]'
 says 'sometimes: elections > 50” fails in 3 of 3 variants'
-inside plot.gp says 'sometimes: elections > 50' 'fails in 3 of 3 variants'
+inside plot.gp says 'sometimes: elections > 50' 'FAIL in 3 of 3 variants'
 expects 1 '[{sometimes: elections > 50}, {sometimes: elections > 60}]'
 says 'elections > 60'
 inside plot.gp says '(and 1 more goal)'
 inside plot.gp omits 'elections > 60'
 expects 0 '[{sometimes: elections > 0}]'
 omits 'fails in'
+inside plot.gp omits 'FAIL'
 expects 1 '[elections > 50]'
 inside plot.gp says '"Runs with a missed goal"'
-inside plot.gp omits 'fails in'
+inside plot.gp omits 'FAIL in'
 draws expect.db --size 2000 --metric downtime.total
-inside plot.gp says 'fails in 3 of 3 variants'
+inside plot.gp says 'FAIL in 3 of 3 variants'
 
 # ---- The CSV alone has the caption, with the warnings that a picture would have ----
 echo '{duration: 4s, cluster: {nodes: 3}, algorithm: raft, faults: [{at: 1s, for: 2s, isolate: leader}]}' >short.yaml
