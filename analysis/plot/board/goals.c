@@ -86,13 +86,15 @@ static void tell_expectation(const struct board_reading *r, const struct checks 
     unsigned failed = 0;
     for (uint32_t i = 0; i < checks->variant_count; i++)
         failed += e->of[i] != NULL && e->of[i]->result == CHECK_FAILED;
-    if (failed == 0)
+    const bool is_sometimes = e->all.kind == EXPECTED_SOMETIMES;
+    /* A variant that --variant leaves out may have shown it. */
+    if (failed == 0 || (is_sometimes && r->plan->runs->whole != NULL))
         return;
     const char *goal = checked_goal_line(&r->chart->arena, &e->all, checks->rules).subject;
     chart_note(r->chart, "The %s “%s” fails in %s.",
                e->all.kind == EXPECTED_STEP ? "step" : "expectation", goal,
                of_variants(r, failed).text);
-    if (e->all.kind == EXPECTED_SOMETIMES || !shows_failed_runs(r->board))
+    if (is_sometimes || !shows_failed_runs(r->board))
         add_unshown(unshown, goal, failed);
 }
 

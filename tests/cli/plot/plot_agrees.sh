@@ -95,6 +95,11 @@ inside plot.gp omits 'elections > 60'
 expects 0 '[{sometimes: elections > 0}]'
 omits 'fails in'
 inside plot.gp omits 'FAIL'
+rm expect.db
+ends_with 0 sweep stalls.yaml --set failure_timeout=5s --vary faults.0.at=10s,30s --runs 2 --db expect.db \
+    --set 'expect=[{sometimes: leader_changes > 0}]' --vary faults.0.crash=leader,follower
+draws expect.db --size 2000 --variant faults.0.crash=follower # the other variants have shown it
+inside plot.gp omits 'FAIL'
 expects 1 '[elections > 50]'
 inside plot.gp says '"Runs with a missed goal"'
 inside plot.gp omits 'FAIL in'
