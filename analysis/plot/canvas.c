@@ -18,6 +18,9 @@
 #define USUAL_EMS 55 /* the width of a large picture whose size is given in pixels */
 #define PLAIN_EMS 44 /* that of a single panel without a given size */
 #define FEW_EMS 40   /* a phone of 390 pixels then shows letters of nearly 10 pixels */
+#define SHRINK_STEP 0.97
+#define SHRINK_STEPS_MAX 150u
+#define SQUARE_STEPS_MAX 3u /* only to make a figure square; its letters keep 6.4 pt */
 
 static const struct {
     double per_point; /* of the medium's unit */
@@ -120,8 +123,6 @@ static struct sheet sheet_for(struct canvas_size size, double font)
 static struct frame squared(struct frame tall)
 {
     struct sheet square = tall.sheet;
-    if (square.height <= square.width)
-        return tall;
     square.height = square.width;
     const struct frame frame = frame_make(tall.chart, square);
     square.height += frame.lacks_height;
@@ -133,6 +134,33 @@ static double usual_width(const struct chart *chart)
     if (chart->panels->board != NULL)
         return fmin(fmax(board_usual_width(chart->panels->board), COLUMN), 2 * COLUMN);
     return chart->wide ? USUAL_EMS : PLAIN_EMS;
+}
+
+static bool is_tall_column(const struct canvas *c, struct canvas_size size)
+{
+    const struct sheet *s = &c->frame.sheet;
+    return size.height == 0 && size.in_points && s->is_narrow && s->height > s->width;
+}
+
+static bool lacks_room(const struct canvas *c)
+{
+    return c->frame.lacks_width > 0 || c->frame.lacks_height > 0;
+}
+
+/* A canvas of the given size, whose letters are so many steps smaller than usual. */
+static struct canvas shrunk_by(const struct chart *chart, enum canvas_medium medium,
+                               struct canvas_size size, unsigned steps)
+{
+    const double unit = size.in_points         ? media[medium].per_point
+                        : medium == MEDIUM_PDF ? 1 / media[MEDIUM_SVG].per_point
+                                               : 1;
+    struct canvas c = {.medium = medium, .shrunk = pow(SHRINK_STEP, steps)};
+    const double font = font_for(chart, size) * c.shrunk;
+    c.font = font * unit;
+    c.frame = frame_make(chart, sheet_for(size, font));
+    if (is_tall_column(&c, size))
+        c.frame = squared(c.frame);
+    return c;
 }
 
 struct canvas canvas_make(const struct chart *chart, enum canvas_medium medium,
@@ -155,18 +183,16 @@ struct canvas canvas_make(const struct chart *chart, enum canvas_medium medium,
         c.frame = grow(chart, sheet_for((struct canvas_size){.width = size.width}, size.font));
         return c;
     }
-    const double unit = size.in_points         ? media[medium].per_point
-                        : medium == MEDIUM_PDF ? 1 / media[MEDIUM_SVG].per_point
-                                               : 1;
-    for (unsigned round = 0; round < 150; round++) {
-        c.shrunk = pow(0.97, round);
-        const double font = font_for(chart, size) * c.shrunk;
-        c.font = font * unit;
-        c.frame = frame_make(chart, sheet_for(size, font));
-        if (size.height == 0 && size.in_points && c.frame.sheet.is_narrow)
-            c.frame = squared(c.frame);
-        if (c.frame.lacks_width <= 0 && c.frame.lacks_height <= 0)
-            break;
+    unsigned steps = 0;
+    do
+        c = shrunk_by(chart, medium, size, steps++);
+    while (lacks_room(&c) && steps < SHRINK_STEPS_MAX);
+    /* Smaller letters would give a grid of curves more and narrower columns. */
+    const bool has_rows = chart->panels->board != NULL && !chart->panels->board->has_curves;
+    for (; has_rows && is_tall_column(&c, size) && steps <= SQUARE_STEPS_MAX; steps++) {
+        const struct canvas smaller = shrunk_by(chart, medium, size, steps);
+        if (!lacks_room(&smaller) && !is_tall_column(&smaller, size))
+            return smaller;
     }
     return c;
 }
