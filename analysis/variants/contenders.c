@@ -220,7 +220,7 @@ bool contenders_lack_variants(const struct contenders *c)
         if (i == c->count)
             return true;
     }
-    return false;
+    return c->is_selection;
 }
 
 bool contenders_is_binding(const struct contenders *c, uint32_t group, const char *expectation)
@@ -397,7 +397,7 @@ int scores_by_seed(const void *a, const void *b)
 bool contenders_read(struct database *database, const struct run_groups *groups,
                      struct contenders *into, struct failure *failure)
 {
-    *into = (struct contenders){.wording = groups->wording};
+    *into = (struct contenders){.wording = groups->wording, .is_selection = groups->is_selection};
     struct gathering g = {.database = database, .groups = groups, .into = into, .failure = failure};
     const size_t room = (size_t) groups->count + 1;
     into->differ_in_algorithm = groups_differ_in_algorithm(groups);

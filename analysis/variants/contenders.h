@@ -28,6 +28,7 @@ struct contenders {
     bool had_crash, had_partition; /* such a fault took effect in some run */
     bool differ_in_algorithm;
     bool are_lone_failures;    /* all groups come from --each-fault */
+    bool is_selection;         /* see struct run_groups */
     struct group_facts *facts; /* one for each group */
     struct untested untested;  /* of all runs */
     struct run_gaps *run_gaps; /* one for each run of the groups, in their order */
@@ -48,7 +49,7 @@ const char *contenders_doubt(const struct contenders *contenders, uint32_t group
 /* Whether the runs of two groups differ in their length by more than a tie. */
 bool contenders_differ_in_duration(const struct contenders *contenders);
 
-/* Whether the file of the first group has a variant without runs. */
+/* Whether a selection omits a group, or the file of the first group has a variant without runs. */
 bool contenders_lack_variants(const struct contenders *c);
 
 /* Whether each run of the group must meet an expectation with this text. */

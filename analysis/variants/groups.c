@@ -288,7 +288,9 @@ static bool choose(struct run_groups *g, const char *const *wanted, struct failu
         if (i == g->count)
             return groups_fail_unknown(g, *name, failure);
     }
+    const uint32_t all = g->count;
     remove_others(g, wanted, is_wanted);
+    g->is_selection = g->count < all;
     return true;
 }
 

@@ -63,6 +63,7 @@ struct run_groups {
     const char *shared;     /* what the short names leave out, for a heading; or "" */
     uint64_t twice;         /* number of ignored runs in all groups */
     uint32_t proofs;        /* number of ignored variants without faults */
+    bool is_selection;      /* `wanted` has left out a group */
     struct wording wording; /* of the systems of all runs */
     struct distinct texts;  /* of the groups */
     struct distinct titles; /* of the scenarios */

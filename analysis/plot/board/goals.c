@@ -87,8 +87,7 @@ static void tell_expectation(const struct board_reading *r, const struct checks 
     for (uint32_t i = 0; i < checks->variant_count; i++)
         failed += e->of[i] != NULL && e->of[i]->result == CHECK_FAILED;
     const bool is_sometimes = e->all.kind == EXPECTED_SOMETIMES;
-    /* A variant that --variant leaves out may have shown it. */
-    if (failed == 0 || (is_sometimes && r->plan->runs->whole != NULL))
+    if (failed == 0)
         return;
     const char *goal = checked_goal_line(&r->chart->arena, &e->all, checks->rules).subject;
     chart_note(r->chart, "The %s “%s” fails in %s.",

@@ -100,6 +100,7 @@ ends_with 0 sweep stalls.yaml --set failure_timeout=5s --vary faults.0.at=10s,30
     --set 'expect=[{sometimes: leader_changes > 0}]' --vary faults.0.crash=leader,follower
 draws expect.db --size 2000 --variant faults.0.crash=follower # the other variants have shown it
 inside plot.gp omits 'FAIL'
+ends_with 0 compare expect.db --variant 'faults.0.at=10s, faults.0.crash=follower'
 expects 1 '[elections > 50]'
 inside plot.gp says '"Runs with a missed goal"'
 inside plot.gp omits 'FAIL in'
