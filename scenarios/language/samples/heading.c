@@ -69,12 +69,6 @@ bool names_round_trip(struct slice text)
     return has_any_word(text, words) || has_two_words(text, "round", "trip");
 }
 
-bool names_ping(struct slice text)
-{
-    static const char *const ping[] = {"ping", NULL};
-    return has_any_word(text, ping);
-}
-
 bool names_one_way(struct slice text)
 {
     static const char *const words[] = {"oneway", "owd", NULL};
@@ -217,22 +211,6 @@ bool is_name_of_times(struct slice text)
         if (!names_latency(word) && unit_called(word) == NULL && !is_any_word(word, parts))
             return false;
     return true;
-}
-
-bool names_other_times(const struct samples *s, struct slice first, struct slice second)
-{
-    const char *unit = unit_in_name(second);
-    const char *known = s->words.unit != NULL ? s->words.unit : s->usual_unit;
-    if (!is_name_of_times(second))
-        return false;
-    if (unit != NULL && known != NULL && strcmp(unit, known) != 0)
-        return true;
-    if (names_one_way(second))
-        return s->words.round_trips;
-    if (names_round_trip(second) || names_ping(second))
-        return !s->words.round_trips;
-    /* `latency in ms` can describe round trips, but the heading `latency_ms` does not. */
-    return is_word_with_unit(second) && (names_round_trip(first) || names_ping(first));
 }
 
 bool read_heading(struct samples *s, struct slice heading)

@@ -21,17 +21,12 @@ const char *unit_in_name(struct slice name);
 /* Whether the text has a word like `latency` or `RTT`. */
 bool names_latency(struct slice text);
 bool names_round_trip(struct slice text);
-bool names_ping(struct slice text);
 bool names_one_way(struct slice text);
 bool names_half(struct slice text);
 /* Whether the text is only a name, like `fsync_ms` or `Round-trip time in ms`, and no sentence. */
 bool is_name_of_times(struct slice text);
 /* The unit at the end of a name such as `response_ms`, unless it can be a place; or NULL. */
 const char *unit_suffix(struct slice name);
-
-/* Whether `second` is a name of times with another unit or direction than those that have been read
- * under the name `first`. */
-bool names_other_times(const struct samples *s, struct slice first, struct slice second);
 
 /* Refuses a text in which a bad byte can be the µ of a unit. */
 bool check_unit_bytes(struct samples *s, struct slice text);

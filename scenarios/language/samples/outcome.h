@@ -5,30 +5,12 @@
 
 #include "scenarios/language/samples/table.h"
 
-#define OUTCOME_COLUMNS_MAX 64u
-
-enum outcome_role {
-    OUTCOME_OTHER,     /* it counts only beside a time like 0 */
-    OUTCOME_UNRELATED, /* `retry_success`, `loss_threshold`: its name says nothing */
-    OUTCOME_STATUS,
-    OUTCOME_SUCCESS,
-    OUTCOME_FAILURE, /* `failed`, `timed_out` */
-    OUTCOME_TIMEOUT, /* a flag, or a setting */
-    OUTCOME_LOSS
-};
-
-struct outcome_column {
-    enum outcome_role role;
-    bool is_unclear;                /* its name has further words, as in `loss_up` */
-    bool has_no, has_other_numbers; /* among its cells: 0 or `false`; numbers besides 0 and 1 */
-};
-
 struct outcome_columns {
     uint32_t times;
-    uint32_t loss;   /* the number of columns if there is none */
-    bool is_percent; /* the name of that column says so */
-    bool can_tell;   /* the name of some column speaks of answers or losses */
-    struct outcome_column all[OUTCOME_COLUMNS_MAX];
+    uint32_t loss;                /* the number of columns if there is none */
+    bool is_percent;              /* the name of that column says so */
+    uint64_t statuses;            /* a bit for each column with a name like `status` */
+    uint64_t timeouts, successes; /* the same for `timed_out` and `success` */
 };
 
 struct outcome {

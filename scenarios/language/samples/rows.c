@@ -248,6 +248,12 @@ bool check_titles(struct samples *s, const struct text_table *t, struct slice na
     return true;
 }
 
+static bool names_ping(struct slice text)
+{
+    static const char *const ping[] = {"ping", NULL};
+    return has_any_word(text, ping);
+}
+
 /* As a word of its own, and not in the name of a host such as `ping-01`. */
 static bool mentions_ping(struct slice line)
 {
@@ -296,32 +302,18 @@ static bool refuse_second_heading(struct samples *s)
                        "is a second heading, which differs from the first one");
 }
 
-static struct slice name_of_times(const struct text_table *t)
-{
-    const bool has_columns = t->separator != ' ' || !is_one_value(t->first_row.text);
-    return has_columns && names_column_of_times(t) ? name_of(t, columns_of(t).times)
-                                                   : t->heading.text;
-}
-
-/* An appended file can bring its own heading behind `#`. Below a plain heading, comments are
- * rather free text, so they count only if they would change the samples. */
+/* An appended file can bring its own heading behind `#`. */
 static bool check_comment_above(struct samples *s, const struct text_table *t,
                                 const struct table_line *row)
 {
-    if (row->comment.length == 0 || slices_equal(row->comment, t->heading.text))
+    const bool is_heading_comment = slices_equal(t->heading.text, t->first_row.comment);
+    if (row->comment.length == 0 || !is_heading_comment
+        || slices_equal(row->comment, t->heading.text))
         return true;
     struct text_table part = *t;
     part.first_row = *row;
     part = table_under_comment(&part);
-    if (!is_headed_by_comment(&part))
-        return true;
-    const bool is_plain
-        = !table_has_line(&t->heading) || !slices_equal(t->heading.text, t->first_row.comment);
-    const struct slice name = name_of_times(&part);
-    const bool has_moved = t->separator != ' ' && naming_of(name) == NAMES_BOTH
-                           && is_name_of_times(name)
-                           && columns_of(&part).times != columns_of(t).times;
-    if (is_plain && !has_moved && !names_other_times(s, name_of_times(t), name))
+    if (!table_has_line(&t->heading) || !is_headed_by_comment(&part))
         return true;
     s->line = part.heading.number;
     return refuse_second_heading(s);

@@ -53,50 +53,6 @@ Test(tables, a_probe_without_an_answer_is_no_sample)
     EXPECT_SAMPLES(saved, NULL, false);
 }
 
-Test(tables, a_flag_can_be_a_number)
-{
-    static const struct saved saved[] = {
-        {"seq,latency_ms,timed_out\n1,10,0\n2,5000,1\n3,30,0\n", "10000 30000"},
-        {"seq,latency_ms,failed\n1,10,0.0\n2,5000,1.0\n", "10000"},
-        {"seq,latency_ms,success\n1,10,1.0\n2,5000,0.0\n", "10000"},
-        {"seq,latency_ms,isTimeout\n1,10,0\n2,5000,1\n", "10000"},
-        {"seq,latency_ms,probe_success\n1,10,1\n2,5000,0\n", "10000"},
-        {"seq,latency_ms,timeout\n1,10,0\n2,0,1\n", "10000"},
-        {"seq,latency_ms,failed\n1,10,0\n2,20,1\n3,30,4\n", "10000 20000 30000"}, /* a count */
-        {"seq,latency_ms,timeout\n1,10,1\n2,20,2\n", "10000 20000"},
-    };
-    EXPECT_SAMPLES(saved, NULL, false);
-}
-
-Test(tables, a_word_in_the_name_of_an_unrelated_column_changes_no_sample)
-{
-    static const struct saved saved[] = {
-        {"seq,latency_ms,within_timeout\n1,0,True\n2,20,True\n3,30,False\n", "0 20000 30000"},
-        {"seq,latency_ms,failed_over\n1,0,True\n2,20,True\n", "0 20000"},
-        {"seq,latency_ms,retry_success\n1,10,False\n2,20,True\n", "10000 20000"},
-        {"seq,latency_ms,last_error\n1,10,\n2,0,timeout\n", "10000"},
-        {"seq,latency_ms,previous_status\n1,10,timeout\n", "10000"},
-        {"seq,latency_ms,failed_attempts,read_timeout\n1,10,1,1\n", "10000"},
-        {"seq,latency_ms,dns_failed\n1,10,0\n2,0,1\n", "10000"},
-        {"seq,latency_ms,loss_threshold_pct\n1,10,100\n", "10000"},
-        {"seq,latency_ms,loss_up_pct,loss_down_pct\n1,10,0,0\n", "10000"},
-        {"seq,latency_ms,loss_up_pct,Packet loss (%)\n1,10,5,5\n2,20,5,100\n", "10000"},
-    };
-    EXPECT_SAMPLES(saved, NULL, false);
-}
-
-Test(tables, a_comment_between_the_rows_stays_a_comment)
-{
-    static const struct saved saved[] = {
-        {"rtt_ms\n20\n# rtt_ms\n40\n# RTT (ms)\n60\n# latency in ms\n80\n",
-         "10000 20000 30000 40000"},
-        {"rtt_ms\n20\n# probes every 100 us\n40\n# prod-us\n60\n", "10000 20000 30000"},
-        {"seq,rtt_ms\n1,20\n# high latency, rebooted\n2,40\n# 3,50\n4,60\n", "10000 20000 30000"},
-        {"time_s,ping_ms\n1,20\n# time_s, rtt_ms\n2,40\n", "10000 20000"},
-    };
-    EXPECT_SAMPLES(saved, NULL, false);
-}
-
 Test(tables, repeated_headings_and_counts_of_rows_are_skipped)
 {
     static const struct saved saved[] = {
@@ -124,20 +80,10 @@ Test(tables, a_refusal_names_the_true_cause)
         {"# rtt_ms\n20\n# rtt_us\n20\n", "line 3: this line is a second heading"},
         {"rtt_ms\n20\nrtt_us\n20\n", "line 3: this line is a second heading"},
         {"seq,rtt_ms\n1,20\nseq,rtt_us\n1,20\n", "line 3: this line is a second heading"},
-        {"rtt_ms\n10\n20\n# rtt_us\n30000\n", "line 4: this line is a second heading"},
-        {"rtt_ms\n10\n# latency_ms\n30\n", "line 3: this line is a second heading"},
-        {"latency_ms\n10\n# RTT (ms)\n30\n", "line 3: this line is a second heading"},
-        {"10\n# latency_us\n30\n", "line 2: this line is a second heading"},
-        {"seq,rtt_ms\n1,20\n# seq,rtt_us\n1,20\n", "line 3: this line is a second heading"},
-        {"seq,rtt_ms\n1,20\n# rtt_ms,seq\n20,1\n", "line 3: this line is a second heading"},
         {"op,rtt_ms\na,20\nmax,20\nop,rtt_ms\na,30\n", "line 3: this line is a total"},
         {"seq,rtt,host\n-,ms,\n1,20,a\n", "line 2: this line is a row of units"},
         {"seq,rtt_ms,loss\n1,20,0.15\n", "line 2: this line has a loss that is not clearly"},
         {"seq,rtt_ms,loss\n1,20,150%\n", "line 2: this line has a loss that is not clearly"},
-        {"seq,rtt_ms,loss_up_pct,loss_down_pct\n1,20,0,20\n", "the column `loss_down_pct`"},
-        {"seq,rtt_ms,timeout\n1,20,0\n2,5000,1\n", "line 3: this line has a flag"},
-        {"seq,rtt_ms,dns_failed\n1,20,0\n2,5000,1\n", "line 3: this line has a flag"},
-        {"seq,rtt_ms,dns_success\n1,20,False\n", "line 2: this line has a flag"},
         {"seq,rtt_ms,status\n1,20,no timeout\n", "line 2: this line has a status"},
         {"seq,rtt_ms,status\n1,20,1 of 5 lost\n", "line 2: this line has a status"},
         {"seq,rtt_ms,note\n1,20,timeout=5s\n", "line 2: this line has a status"},
