@@ -11,7 +11,6 @@
 #include "analysis/search/against/fault_keys.h"
 #include "analysis/variants/conditions.h"
 #include "scenarios/language/read/variants.h"
-#include "scenarios/language/text/yaml_path.h"
 
 /* Sums of setting_hash(); 0 if there is no such key. */
 struct digests {
@@ -25,12 +24,6 @@ struct hashes {
     size_t count;
 };
 
-struct keys {
-    struct arena *arena;
-    const char **all;
-    size_t count;
-};
-
 /* What is compared of a file. */
 struct profile {
     struct partner_file *file;
@@ -39,7 +32,6 @@ struct profile {
     struct digests whole; /* with its bases */
     struct bases bases;   /* only their `identity` */
     struct hashes settings;
-    struct keys own_keys; /* of the settings in the file itself */
 };
 
 /* From the weakest to the strongest. */
@@ -90,14 +82,6 @@ static void add_setting(void *context, const char *key, const char *value)
     ARRAY_APPEND(h->arena, h->all, h->count, setting_hash(key, value));
 }
 
-static void add_key(void *context, const char *key, const char *value)
-{
-    struct keys *keys = context;
-    (void) value;
-    if (!key_lies_in(key, "extends"))
-        ARRAY_APPEND(keys->arena, keys->all, keys->count, arena_format(keys->arena, "%s", key));
-}
-
 /* Also visits the goals and the duration, which are no settings of the cluster. */
 static void visit_all(const struct yaml *tree, setting_visitor *visitor, void *context)
 {
@@ -123,7 +107,7 @@ static void read_document(struct arena *arena, struct profile *p, const struct d
 
 static struct profile profile_of(struct arena *arena, struct partner_file *file)
 {
-    struct profile p = {file, .settings.arena = arena, .own_keys.arena = arena};
+    struct profile p = {file, .settings.arena = arena};
     struct diagnostics wrong = {0};
     struct loaded loaded = {0};
     p.is_scenario = partners_can_read(file->path)
@@ -133,7 +117,6 @@ static struct profile profile_of(struct arena *arena, struct partner_file *file)
         const struct document *whole
             = load_with_bases(&(struct load_request){0}, &loaded, NULL, 0, &wrong);
         settings_visit(document_tree(loaded.document), add_to_digests, &p.own);
-        settings_visit(document_tree(loaded.document), add_key, &p.own_keys);
         read_document(arena, &p, whole != NULL ? whole : loaded.document);
     }
     diagnostics_clear(&wrong);
@@ -182,20 +165,6 @@ static bool have_same_faults(struct digests old, struct digests new)
     return old.faults != 0 && old.faults == new.faults;
 }
 
-/* Inherited faults are those of the whole suite, so only the keys that a file sets itself say what
- * it tests. One that sets none can have been any test. */
-static bool test_other_things(const struct profile *old, const struct profile *new)
-{
-    const struct keys *a = &old->own_keys, *b = &new->own_keys;
-    if (old->own.faults != 0 || new->own.faults != 0 || a->count == 0 || b->count == 0)
-        return false;
-    for (size_t i = 0; i < a->count; i++)
-        for (size_t k = 0; k < b->count; k++)
-            if (path_is_within(a->all[i], b->all[k]) || path_is_within(b->all[k], a->all[i]))
-                return false;
-    return true;
-}
-
 static enum likeness likeness_of(const struct profile *old, const struct profile *new)
 {
     const bool has_path = old->file->name != NULL && strcmp(old->file->name, new->file->name) == 0;
@@ -206,8 +175,6 @@ static enum likeness likeness_of(const struct profile *old, const struct profile
     const bool has_same_content = old->own.all == new->own.all;
     const bool has_file_name = count_shared_names(old->file->path, new->file->path) > 0;
     if (old->file->is_outsider && !has_same_content && !has_file_name)
-        return LIKE_NOTHING;
-    if (!has_file_name && test_other_things(old, new))
         return LIKE_NOTHING;
     if (has_same_faults)
         return has_same_content ? LIKE_CONTENT : LIKE_FAULTS;

@@ -1,7 +1,6 @@
 /* Decides which old file is the earlier version of which test. It is the file with the same
- * content or path; otherwise one with the same faults, file name, or kinds of faults. Files that
- * inherit their faults also need a key that both set. The variants of two such files are matched by
- * their names, and otherwise by their settings. */
+ * content or path; otherwise one with the same faults, file name, or kinds of faults. The variants
+ * of two such files are matched by their names, and otherwise by their settings. */
 #ifndef CONCLAVE_SEARCH_AGAINST_PARTNERS_H
 #define CONCLAVE_SEARCH_AGAINST_PARTNERS_H
 

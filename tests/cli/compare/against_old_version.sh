@@ -40,20 +40,6 @@ slow && judged 1 worse/compared tests --against HEAD
 fresh && test_file slow.yaml 'raft: {election_timeout: 400ms..800ms}' && commit
 git mv tests/crash.yaml tests/z.yaml && git mv tests/slow.yaml tests/a.yaml
 judged 0 'passed/unchanged passed/unchanged' tests --against HEAD
-# Tests that inherit their faults, or have none, are told apart by the keys that they set.
-own() { printf '%s\n' 'extends: ../base.yaml' "${@:2}" >"tests/$1"; }
-patient='raft: {election_timeout: 600ms..1200ms}'
-for inherited in 'faults: []' 'faults: [{at: 2s, crash: leader}]'; do
-    fresh && base 150ms..300ms "$inherited" && rm tests/* && own five.yaml 'cluster: {nodes: 5}' && commit
-    rm tests/* && own wan.yaml 'network: {latency: 10ms}' "$patient"
-    judged 0 passed/missing tests --against HEAD && is removed '["five.yaml"]'
-done
-rm tests/* && own large.yaml 'cluster: {nodes: 7}' "$patient"
-judged 1 worse/compared tests --against HEAD
-rm tests/* && mkdir tests/moved && printf '%s\n' 'extends: ../../base.yaml' "$patient" >tests/moved/five.yaml
-judged 1 worse/compared tests --against HEAD
-rm -r tests/* && own plain.yaml && commit && rm tests/* && own three.yaml "$patient"
-judged 1 worse/compared tests --against HEAD
 # A copy is new, and a renamed base is no old version of a test without faults.
 fresh && commit && test_file slow.yaml 'raft: {election_timeout: 400ms..800ms}'
 git mv base.yaml cluster.yaml && sed -i s/base.yaml/cluster.yaml/ tests/* && echo 'extends: ../cluster.yaml' >tests/idle.yaml
