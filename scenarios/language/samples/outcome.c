@@ -116,15 +116,24 @@ static bool can_be_placeholder(struct slice time)
     return number.negative || (number.whole == 0 && number.fraction == 0);
 }
 
+/* In a column `timeout`, 1 can be the timeout itself, and in `failed` a count. */
+static bool marks_timeout(struct slice name, struct slice cell)
+{
+    static const char *const yes[] = {"true", "t", "yes", NULL};
+    static const char *const flags[] = {"timed_out", "timed out", "timedout", NULL};
+    return is_any_word(cell, yes) || (is_word(cell, "1") && is_any_word(name, flags));
+}
+
 /* *is_clear becomes false if a status can also mean the opposite. */
 static bool is_answered(const struct text_table *t, const struct outcome_columns *c,
                         struct slice row, bool lacks_time, bool *is_clear)
 {
     struct slice names = t->heading.text;
-    static const char *const yes[] = {"true", "t", "yes", NULL}; /* 1 can be the timeout itself */
     const bool can_tell = lacks_time || (c->statuses | c->timeouts | c->successes) != 0;
     for (uint32_t column = 0; row.text != NULL && can_tell; column++) {
         const struct slice cell = table_take_cell(&row, t->separator);
+        const struct slice name
+            = names.text != NULL ? table_take_cell(&names, t->separator) : names;
         const uint64_t bit = column < STATUS_COLUMNS_MAX ? UINT64_C(1) << column : 0;
         if ((c->statuses & bit) != 0 && says_no_answer(cell)) {
             *is_clear = lacks_time || !can_deny_it(cell);
@@ -132,10 +141,9 @@ static bool is_answered(const struct text_table *t, const struct outcome_columns
         }
         if ((c->successes & bit) != 0 && is_any_word(cell, no))
             return false;
-        if ((c->timeouts & bit) != 0 && is_any_word(cell, yes))
+        if ((c->timeouts & bit) != 0 && marks_timeout(name, cell))
             return false;
-        if (lacks_time && says_failure(table_take_cell(&names, t->separator), cell)
-            && column != c->times)
+        if (lacks_time && says_failure(name, cell) && column != c->times)
             return false;
     }
     return true;
