@@ -45,14 +45,15 @@ static bool may_hide_split_brain(const struct lineup *l, uint32_t group)
     return l->all[group].needs_guard && !(s->was_isolated && s->was_paused);
 }
 
-/* Of a range, the lower end counts first. `b` can be GROUP_NONE. */
+/* The middle orders ranges: a wide one fails over late, however early it begins.
+ * `b` can be GROUP_NONE. */
 static bool waits_longer(const struct lineup *l, uint32_t a, uint32_t b)
 {
     if (b == GROUP_NONE)
         return true;
-    if (l->all[a].timeout != l->all[b].timeout)
-        return l->all[a].timeout > l->all[b].timeout;
-    return l->all[a].longest_timeout > l->all[b].longest_timeout;
+    const struct entrant *x = &l->all[a], *y = &l->all[b];
+    const double lead = (x->timeout + x->longest_timeout) - (y->timeout + y->longest_timeout);
+    return lead != 0 ? lead > 0 : x->timeout > y->timeout;
 }
 
 /* What the other timeouts and conditions of the group's variant show. */
