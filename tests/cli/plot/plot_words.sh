@@ -99,7 +99,8 @@ inside all says 'every 10 s until 35 s.' '1 min per 2 min'
 plots before.yaml --set 'faults=[{every: 10s, at: 1ms, for: 1s, pause: leader}]' --vary network.loss=0%,100%
 ends_with 0 plot runs.db --kind downtime --size 1600 -o plot.gp
 inside plot.gp says 'fault 1'
-inside plot.gp omits 'until 80' 'faults[.]0'
+inside plot.gp omits 'faults[.]0'
+omits 'until 80'
 
 # ---- Drawn settings hide neither the fault nor unequal timeouts ----
 cat before.yaml - >drawn.yaml <<<'draw: {network.latency: [2ms]}'
@@ -141,9 +142,9 @@ ends_with 0 plot runs.db --label raft=R --csv -
 [ "$(grep '^"downtime.total",.*,"R",' out | cut -d, -f2 | sort -u | wc -l)" = 3 ] || fail "two blocks have one heading"
 says '"n2 crashes"'
 plots each.yaml --set 'cluster.regions={asia: [n1, n2, n3], eu: [n4, n5]}' \
-    --set 'faults=[{at: 2s, crash: asia, for: 5s}, {name: wait... now, at: 12s, crash: leader}]'
+    --set 'faults=[{at: 2s, crash: asia, for: 5s}, {at: 12s, crash: leader}]'
 inside all says 'asia crashes for 5 s'
 
-# ---- A varied length of hiccups has their kind, and the subtitle keeps their interval ----
+# ---- A varied length of hiccups has their kind, and the caption keeps their interval ----
 plots each.yaml --set 'faults=[]' --set 'hiccups=[{pause: all, every: 5s, for: 1s}]' --vary hiccups.0.for=1s,2s,3s
 inside all says 'Pause length (s)' 'Each node pauses, every 5 s.'

@@ -112,7 +112,7 @@ refuses 'one --y-label for each --metric' plot paper.db --kind sensitivity --met
 ends_with 0 sweep paper.yaml --vary algorithm=raft,ring,viewstamped_replication --vary network.loss=20%,0%,5% --seeds 1..10 --db loss.db \
     --set leader_change_cost=1s
 matches '^  raft +[0-9]+ ms ' '^  viewstamped_replication +[0-9]+ ms +[0-9]+ ms~ '
-omits 's\*[~!]* +[0-9]+ ms$' # no star in the last column
+says 'No choice' # the timeouts differ
 omits 'algorithm=' unfair
 ends_with 0 compare loss.db --metric lost_time --all
 matches '^  Packet loss +0% +5% +20%$' '^  raft +[0-9.]+ s( +~[0-9.]+ s){2}$'

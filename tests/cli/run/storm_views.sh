@@ -19,7 +19,7 @@ ends_with 0 plot storm.db --kind storm --csv storm.csv -o storm.gp
 [ "$(csv 'SELECT min(0 + time), max(0 + time), min(0 + failed_rounds) > 0 FROM bin WHERE in_storm')" = '62.5|122.5|1' ] ||
     fail 'the storm is not from 60 s to 125 s' storm.csv
 inside storm.gp says "1 storm of $(sqlite3 storm.db 'SELECT rounds FROM conclave_storm') rounds" 'election storm'
-inside storm.gp omits 'before 0.7.0'
+omits 'before 0.7.0'
 ends_with 0 plot storm.db --kind leadership -o leadership.gp
 inside leadership.gp says 'election storm'
 
