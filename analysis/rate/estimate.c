@@ -14,7 +14,7 @@
 #define RUN_EVENTS_MIN 10000u /* what a run costs at least, so that every budget ends */
 #define RUN_EVENTS_MAX 2000000u
 #define ROUND_RUNS_MAX 16u
-#define DRAWS_PER_EVENT 4    /* so many draws of a stall take about the time of one event */
+#define DRAWS_PER_EVENT 4    /* so many draws of a stall take at most the time of one event */
 #define EXTRA_DAYS_MAX 3650  /* from then on, only plain runs can add anything */
 #define PHASE_DAYS_MAX 36500 /* fits into a sim_ns */
 

@@ -5,6 +5,7 @@
 #include "analysis/record/origins.h"
 #include "analysis/record/rate.h"
 #include "scenarios/language/read/shuffle.h"
+#include "sim/base/distribution_tail.h"
 #include "sim/base/fixed.h"
 #include "sim/cluster/times.h"
 #include "sim/faults/schedule/severity.h"
@@ -157,6 +158,14 @@ static bool can_be_long(const struct everyday *e, const struct hiccup_source *h)
            && !severity_is_failure(e->written, &h->fault, h->fault.lasting.min);
 }
 
+static struct stall_group group_from(const struct everyday *e, uint32_t first)
+{
+    const struct distribution *lengths = e->sources[first].fault.lengths;
+    return (struct stall_group){
+        first, .tail_words
+               = lengths != NULL ? distribution_tail_words(lengths, e->long_stall) : UINT64_MAX};
+}
+
 static void find_groups(struct everyday *e)
 {
     e->groups = arena_array(&e->arena, (size_t) e->source_count + 1, sizeof *e->groups);
@@ -168,7 +177,7 @@ static void find_groups(struct everyday *e)
             continue;
         if (e->group_count == 0
             || e->sources[e->groups[e->group_count - 1].first].entry != h->entry)
-            e->groups[e->group_count++].first = i;
+            e->groups[e->group_count++] = group_from(e, i);
         /* With a distribution, `at` holds its mean. */
         const double mean_gap = ((double) h->fault.at.min + (double) h->fault.at.max) / 2 + 1;
         struct stall_group *group = &e->groups[e->group_count - 1];
@@ -193,6 +202,12 @@ sim_ns everyday_draw_stall(const struct everyday *e, struct rng *stream,
                            const struct stall_group **group)
 {
     *group = draw_group(e, stream);
+    /* Nearly all stalls are short, and computing their lengths would take most of the time. */
+    struct rng ahead = *stream;
+    if (rng_next(&ahead) > (*group)->tail_words) {
+        *stream = ahead;
+        return 0;
+    }
     const struct fault_spec *f = &e->sources[(*group)->first].fault;
     const sim_ns length = f->lengths != NULL ? distribution_draw(f->lengths, stream)
                                              : rng_between(stream, f->lasting.min, f->lasting.max);

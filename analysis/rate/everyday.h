@@ -10,6 +10,7 @@
 struct stall_group {
     uint32_t first, count; /* into everyday.sources */
     double per_second;     /* stalls of all these sources */
+    uint64_t tail_words;   /* distribution_tail_words() of a long stall */
 };
 
 struct everyday {
@@ -57,7 +58,7 @@ bool scenario_loses_datagrams(const struct scenario *scenario);
 bool scenario_stalls_each_leader(const struct scenario *scenario);
 
 /* Draws the next stall of the groups, of which there must be one, as the scenario does. Returns its
- * length, or 0 for a failure. */
+ * length, or 0 for a failure. A stall that is not long can give 0, too. */
 sim_ns everyday_draw_stall(const struct everyday *e, struct rng *stream,
                            const struct stall_group **group);
 /* Whether the source is a fault that happens once, and so counts as daily. */

@@ -3,6 +3,7 @@
 #include <stddef.h>
 
 #include "sim/assert.h"
+#include "sim/base/distribution_tail.h"
 #include "sim/base/fixed.h"
 
 #define LN2 INT64_C(2977044472) /* with 32 fraction bits */
@@ -130,16 +131,32 @@ static sim_ns draw_normal(const struct distribution *d, struct rng *r)
     }
 }
 
-static int64_t draw_exponential(struct rng *r) /* the mean is 1, with 32 fraction bits */
+static int64_t unit_exponential(uint64_t word) /* the mean is 1, with 32 fraction bits */
 {
-    return fixed_multiply(fixed_minus_log2_uniform(rng_next(r)), LN2);
+    return fixed_multiply(fixed_minus_log2_uniform(word), LN2);
 }
 
-static sim_ns draw_weibull(const struct distribution *d, struct rng *r)
+static sim_ns exponential_of(const struct distribution *d, uint64_t word)
+{
+    return fixed_multiply(d->a, unit_exponential(word));
+}
+
+static sim_ns weibull_of(const struct distribution *d, uint64_t word)
 {
     sim_assert(d->b > 0);
-    int64_t e = draw_exponential(r);
+    int64_t e = unit_exponential(word);
     return e <= 0 ? 0 : fixed_scale(d->a, fixed_divide(fixed_log2((uint64_t) e), d->b));
+}
+
+/* Sigma is for powers of e, but fixed_scale() uses powers of 2. */
+static sim_ns lognormal_of(const struct distribution *d, uint64_t word)
+{
+    return fixed_scale(d->a, fixed_divide(fixed_multiply(d->b, fixed_normal(word)), LN2));
+}
+
+static sim_ns pareto_of(const struct distribution *d, uint64_t word)
+{
+    return fixed_scale(d->a, fixed_divide(fixed_minus_log2_uniform(word), d->b));
 }
 
 /* For shape >= 1, by Marsaglia and Tsang 2000. */
@@ -152,7 +169,7 @@ static int64_t gamma_at_least_one(int64_t shape, struct rng *r)
     for (;;) {
         int64_t x = fixed_normal(rng_next(r));
         int64_t root = FIXED_ONE + fixed_multiply(c, x);
-        int64_t minus_ln_u = draw_exponential(r);
+        int64_t minus_ln_u = unit_exponential(rng_next(r));
         if (root <= 0)
             continue;
         int64_t v = fixed_multiply(fixed_multiply(root, root), root);
@@ -198,15 +215,14 @@ static sim_ns draw(const struct distribution *d, struct rng *r)
         return rng_between(r, d->a, d->b);
     case DISTRIBUTION_NORMAL:
         return draw_normal(d, r);
-    case DISTRIBUTION_LOGNORMAL: /* sigma is for powers of e, but fixed_scale() uses powers of 2 */
-        return fixed_scale(d->a,
-                           fixed_divide(fixed_multiply(d->b, fixed_normal(rng_next(r))), LN2));
+    case DISTRIBUTION_LOGNORMAL:
+        return lognormal_of(d, rng_next(r));
     case DISTRIBUTION_EXPONENTIAL:
-        return fixed_multiply(d->a, draw_exponential(r));
+        return exponential_of(d, rng_next(r));
     case DISTRIBUTION_PARETO:
-        return fixed_scale(d->a, fixed_divide(fixed_minus_log2_uniform(rng_next(r)), d->b));
+        return pareto_of(d, rng_next(r));
     case DISTRIBUTION_WEIBULL:
-        return draw_weibull(d, r);
+        return weibull_of(d, rng_next(r));
     case DISTRIBUTION_GAMMA:
         return draw_gamma(d, r);
     case DISTRIBUTION_EMPIRICAL:
@@ -225,6 +241,30 @@ static sim_ns held(sim_ns value)
 sim_ns distribution_draw(const struct distribution *d, struct rng *r)
 {
     return held(draw(d, r));
+}
+
+/* With these kinds, the lower half of the words gives the draws above the median, the longest
+ * first. */
+static sim_ns (*const of_word[DISTRIBUTION_KIND_COUNT])(const struct distribution *, uint64_t) = {
+    [DISTRIBUTION_LOGNORMAL] = lognormal_of,
+    [DISTRIBUTION_EXPONENTIAL] = exponential_of,
+    [DISTRIBUTION_PARETO] = pareto_of,
+    [DISTRIBUTION_WEIBULL] = weibull_of,
+};
+
+uint64_t distribution_tail_words(const struct distribution *d, sim_ns length)
+{
+    uint64_t low = 0, high = UINT64_MAX / 2;
+    if (of_word[d->kind] == NULL || of_word[d->kind](d, high) >= length)
+        return UINT64_MAX;
+    while (low < high) {
+        const uint64_t middle = low + (high - low) / 2;
+        if (of_word[d->kind](d, middle) > length)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return high;
 }
 
 /* The quantile 1 - 10^-6. It lies 4.7534 standard deviations above the mean of a normal

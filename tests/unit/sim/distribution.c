@@ -6,6 +6,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "sim/base/distribution_tail.h"
 #include "sim/base/fixed.h"
 #include "sim/distribution.h"
 #include "tests/tools/checks/sample.h"
@@ -267,6 +268,24 @@ Test(distribution, the_upper_bound_is_hardly_ever_exceeded)
             above += distribution_draw(&kinds[i], &r) > upper;
         cr_assert_leq(above, 3, "%u: %d above", i, above);
     }
+}
+
+Test(distribution, a_word_beyond_the_tail_gives_a_short_draw_and_any_other_a_long_one)
+{
+    for (uint32_t kind = DISTRIBUTION_LOGNORMAL; kind <= DISTRIBUTION_WEIBULL; kind++) {
+        const struct distribution d = {.kind = kind, .a = SECOND, .b = FIXED_ONE};
+        const uint64_t tail = distribution_tail_words(&d, 4 * SECOND);
+        struct rng r = rng_stream(16, RNG_LINK, kind, 0);
+        for (int i = 0; i < 20000; i++) {
+            struct rng ahead = r;
+            const bool is_short = rng_next(&ahead) > tail;
+            cr_assert_eq(distribution_draw(&d, &r) <= 4 * SECOND, is_short, "%u", kind);
+            cr_assert_arr_eq(&ahead, &r, sizeof r);
+        }
+        cr_expect_eq(distribution_tail_words(&d, SECOND / 2), UINT64_MAX, "below the median");
+    }
+    const struct distribution gamma = {.kind = DISTRIBUTION_GAMMA, .a = SECOND, .b = FIXED_ONE};
+    cr_expect_eq(distribution_tail_words(&gamma, 4 * SECOND), UINT64_MAX);
 }
 
 Test(distribution, wrong_parameters_are_named)
