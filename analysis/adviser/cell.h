@@ -50,10 +50,10 @@ struct cell {
     struct metric_sum {
         double sum;
         uint64_t runs; /* that have a value */
-    } * metrics;       /* by metric */
+    } *metrics;        /* by metric */
     /* Of the scenario and its variations: */
     struct untested untested;
-    struct count unasked;               /* false failovers, also those that are left to the rate */
+    struct count unasked; /* false failovers, also those that are left to the rate */
     struct storm_sums storms;
     uint64_t marks[TOPIC_COUNT];        /* runs with this mark of the summary */
     uint64_t marked_seeds[TOPIC_COUNT]; /* of the first such run */
@@ -87,6 +87,7 @@ struct bench {
     uint64_t runs;           /* so far */
     struct rate_limit limit; /* of false failovers */
     uint64_t rate_events;    /* that their estimates have cost */
+    double present_per_day;  /* the rate of the present settings; 0: unknown */
     struct arena *arena;
 };
 

@@ -9,6 +9,7 @@
 #include "analysis/rate/estimate.h"
 #include "analysis/rate/everyday.h"
 #include "analysis/rate/words.h"
+#include "sim/cluster/times.h"
 
 /* ---- The column ------------------------------------------------------------------------------ */
 
@@ -28,11 +29,10 @@ static bool decides(const struct cell_job *job)
 
 /* The events do not count against the budget, which would make the timeout depend on the duration
  * of the scenario. */
-bool rates_estimate(const struct cell_job *job)
+static bool estimate(const struct cell_job *job, struct rate_test test)
 {
     struct bench *bench = job->bench;
     struct rate *rate = &job->pace->rate;
-    const struct rate_test test = {decides(job) ? RATE_DECIDE : RATE_LOOK, bench->limit};
     const uint64_t before = rate_events(rate);
     struct scenario *s = cell_scenario(job, &(struct fix_changes){0});
     const bool needs_runs = s != NULL && (bench->limit.is_objective || !scenario_is_calm(s));
@@ -46,16 +46,39 @@ bool rates_estimate(const struct cell_job *job)
     return good;
 }
 
+static struct rate_test test_of(const struct cell_job *job)
+{
+    return (struct rate_test){decides(job) ? RATE_DECIDE : RATE_LOOK, job->bench->limit};
+}
+
+bool rates_estimate(const struct cell_job *job)
+{
+    return estimate(job, test_of(job));
+}
+
+/* A rate that neither passes nor falls by much is no gain, whatever its value. But an answer can
+ * quote that of another timeout. */
+static struct rate_test test_of_cell(const struct cell_job *job)
+{
+    const struct bench *bench = job->bench;
+    if (job->depth != DEPTH_GLANCE || job->pace->timeout != times_timeout(bench->scenario))
+        return test_of(job);
+    const double gain = fmax(bench->present_per_day / MUCH, bench->limit.per_day);
+    return (struct rate_test){RATE_GLANCE, {.per_day = gain}};
+}
+
 bool rates_measure(const struct cell_job *job, const struct column *column)
 {
     const struct rate *rate = &job->pace->rate;
     const struct rate_limit limit = job->bench->limit;
     (void) column;
-    if (!rates_estimate(job))
+    if (!estimate(job, test_of_cell(job)))
         return false;
     job->cell->set = changes_for_estimate(job->bench);
     if (decides(job))
         job->cell->depth = DEPTH_VERIFY;
+    else if (job->depth == DEPTH_GLANCE && rate_is_enough(rate, test_of(job)))
+        job->cell->depth = DEPTH_SCREEN;
     if (!rate_is_known(rate))
         return true;
     const enum rate_ruling ruling = decides(job) ? rate_ruling(rate, limit) : RATE_UNKNOWN;

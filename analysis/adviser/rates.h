@@ -1,6 +1,7 @@
 /* The rate of false failovers in the table. analysis/rate has the estimate and the rule, which all
  * commands share. A candidate has one estimate, in its pace. Below DEPTH_SAMPLE, that is only a
- * look, in which nothing but a clearly too high rate fails. */
+ * look, in which nothing but a clearly too high rate fails. At DEPTH_GLANCE, it can end as soon as
+ * the candidate is clearly no gain. */
 #ifndef CONCLAVE_ADVISER_RATES_H
 #define CONCLAVE_ADVISER_RATES_H
 

@@ -104,7 +104,7 @@ static void list_stages(struct search *s)
     s->screen_count = s->stage_count;
     add_other_stages(s, DEPTH_SCREEN);
     if (rates_are_among(s->table, s->aim.asked))
-        add_stage(s, COLUMN_RATE, DEPTH_SCREEN);
+        add_stage(s, COLUMN_RATE, DEPTH_GLANCE);
     add_stages_of_question(s, DEPTH_SAMPLE);
     add_other_stages(s, DEPTH_SAMPLE);
     add_stage(s, COLUMN_RATE,
@@ -348,11 +348,12 @@ static bool find_effect(struct search *s, struct candidate *candidate, bool *has
     *has_effect = false;
     for (unsigned i = 0; i < t->finding_count && !*has_effect; i++) {
         const struct finding *f = &t->findings[i];
-        const bool is_affordable = candidate_has_depth(candidate, f->column, DEPTH_SCREEN)
-                                   || !budget_is_spent(t->bench.budget);
+        const enum depth depth = f->column == COLUMN_RATE ? DEPTH_GLANCE : DEPTH_SCREEN;
+        const bool is_affordable
+            = candidate_has_depth(candidate, f->column, depth) || !budget_is_spent(t->bench.budget);
         if ((question & FINDING_BIT(i)) == 0 || !is_affordable)
             continue;
-        if (!table_fill(t, candidate, f->column, DEPTH_SCREEN, s->failure))
+        if (!table_fill(t, candidate, f->column, depth, s->failure))
             return false;
         const struct cell *own = candidate->cells[f->column][0],
                           *now = t->present->cells[f->column][0];

@@ -219,7 +219,11 @@ static bool measure_present_rate(struct advice_table *t, struct failure *failure
         looks |= rule_count(t, t->present, COLUMN_WRITTEN, SYMPTOM_FIRST_GOAL + i).failing
                  >= EVIDENCE_RUNS;
     looks &= !t->bench.limit.is_objective;
-    return table_fill(t, t->present, COLUMN_RATE, looks ? DEPTH_SCREEN : DEPTH_SAMPLE, failure);
+    if (!table_fill(t, t->present, COLUMN_RATE, looks ? DEPTH_SCREEN : DEPTH_SAMPLE, failure))
+        return false;
+    t->bench.present_per_day
+        = rule_count(t, t->present, COLUMN_RATE, SYMPTOM_FALSE_FAILOVERS).amount;
+    return true;
 }
 
 static bool measure_present_in(struct advice_table *t, unsigned column, struct failure *failure)

@@ -188,10 +188,13 @@ bool rate_is_enough(const struct rate *rate, struct rate_test test)
 {
     if (!rate_is_known(rate))
         return false;
+    if (test.effort == RATE_GLANCE && rate_is_clearly_too_high(rate, test.limit))
+        return true;
     const bool has_value = is_precise(rate) || is_spent(rate, RATE_LOOK_EVENTS);
     if (rate->is_undisturbed || !has_value)
         return rate->is_undisturbed;
     switch (test.effort) {
+    case RATE_GLANCE:
     case RATE_LOOK:
         return true;
     case RATE_CHECK:

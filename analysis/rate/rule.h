@@ -33,9 +33,10 @@ struct rate_limit rate_limit_of_bound(const struct objective_bound *bound);
 
 /* What a command wants to know. */
 enum rate_effort {
-    RATE_LOOK,  /* a rough value, for a cell of a table */
-    RATE_CHECK, /* whether the timeout is clearly too short */
-    RATE_DECIDE /* whether it passes */
+    RATE_GLANCE, /* RATE_LOOK, but no value is needed if the rate is clearly above the limit */
+    RATE_LOOK,   /* a rough value, for a cell of a table */
+    RATE_CHECK,  /* whether the timeout is clearly too short */
+    RATE_DECIDE  /* whether it passes */
 };
 struct rate_test {
     enum rate_effort effort;
