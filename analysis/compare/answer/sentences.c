@@ -123,7 +123,8 @@ static const char *predicate_of(const struct telling *t, enum failure_mark mark)
 static const char *about_timeout(const struct telling *t, uint32_t choice)
 {
     const uint32_t shorter = t->standings[choice].shorter;
-    if (shorter == GROUP_NONE || shorter == t->verdict->too_short)
+    if (shorter == GROUP_NONE || shorter == t->verdict->too_short
+        || t->standings[shorter].out <= OUT_LONG_TIMEOUT)
         return NULL;
     const enum failure_mark mark = marks_worst(t->verdict, shorter);
     if (mark == FAILURE_MARK_COUNT)

@@ -45,15 +45,14 @@ static bool may_hide_split_brain(const struct lineup *l, uint32_t group)
     return l->all[group].needs_guard && !(s->was_isolated && s->was_paused);
 }
 
-/* The middle orders ranges: a wide one fails over late, however early it begins.
- * `b` can be GROUP_NONE. */
+/* Of a range, the lower end counts first. `b` can be GROUP_NONE. */
 static bool waits_longer(const struct lineup *l, uint32_t a, uint32_t b)
 {
     if (b == GROUP_NONE)
         return true;
     const struct entrant *x = &l->all[a], *y = &l->all[b];
-    const double lead = (x->timeout + x->longest_timeout) - (y->timeout + y->longest_timeout);
-    return lead != 0 ? lead > 0 : x->timeout > y->timeout;
+    return x->timeout != y->timeout ? x->timeout > y->timeout
+                                    : x->longest_timeout > y->longest_timeout;
 }
 
 /* What the other timeouts and conditions of the group's variant show. */
@@ -132,9 +131,10 @@ static void rule_out(const struct lineup *l)
     for (uint32_t i = 0; i < l->count; i++)
         if (s[i].out == OUT_NOT && loses_by_design(l, i))
             s[i].out = OUT_DESIGN;
+    /* A range that begins earlier but ends later can fail over more slowly, so both stay in. */
     for (uint32_t i = 0; i < l->count; i++)
         for (uint32_t k = s[i].shorter; k != GROUP_NONE && s[i].out == OUT_NOT; k = s[k].shorter)
-            if (s[k].out == OUT_NOT)
+            if (s[k].out == OUT_NOT && l->all[k].longest_timeout <= l->all[i].longest_timeout)
                 s[i].out = OUT_LONG_TIMEOUT;
 }
 
@@ -199,11 +199,25 @@ static struct contest without_entrants(const struct lineup *l, uint32_t conditio
     return (struct contest){condition, reasons[s[best].out], best, LACK_NOTHING};
 }
 
+static bool has_failed_with_shorter(const struct lineup *l, uint32_t group)
+{
+    for (uint32_t k = l->standings[group].shorter; k != GROUP_NONE; k = l->standings[k].shorter)
+        if (l->standings[k].out > OUT_LONG_TIMEOUT)
+            return true;
+    return false;
+}
+
+/* Also holds for two groups of a variant that the varied key does not reach. */
+static bool are_same(const struct lineup *l, uint32_t a, uint32_t b)
+{
+    return l->all[a].family == l->all[b].family && !waits_longer(l, a, b) && !waits_longer(l, b, a);
+}
+
 /* A shorter timeout always fails over faster, so it wins only if a still shorter one has failed. */
 static bool wins_by_timeout(const struct lineup *l, uint32_t group)
 {
     const struct entrant *own = &l->all[group];
-    if (l->standings[group].shorter != GROUP_NONE || own->timeout == 0)
+    if (has_failed_with_shorter(l, group) || own->timeout == 0)
         return false;
     for (uint32_t i = own->condition; i < l->count; i++) {
         const struct entrant *other = &l->all[i];
@@ -211,8 +225,8 @@ static bool wins_by_timeout(const struct lineup *l, uint32_t group)
                                && l->standings[i].out <= OUT_LONG_TIMEOUT;
         const bool is_faster
             = !own->keeps_leader && is_noticeably_less(own->timeout, other->timeout);
-        const bool is_own_longer = other->family == own->family && waits_longer(l, i, group);
-        if (is_beaten && (is_faster || is_own_longer))
+        const bool is_own = other->family == own->family && !are_same(l, i, group);
+        if (is_beaten && (is_faster || is_own))
             return true;
     }
     return false;
@@ -253,14 +267,13 @@ static enum lack lack_of(const struct lineup *l, uint32_t group)
     return lack;
 }
 
-/* Marks `best`, and the rivals that it does not clearly beat. Returns their number. Its own family
- * is no rival: what is left of that has the same timeout. */
+/* Marks `best`, and the rivals that it does not clearly beat. Returns their number. */
 static uint32_t mark_top(const struct lineup *l, uint32_t best)
 {
     uint32_t count = 1;
     l->standings[best].is_top = true;
     for (uint32_t i = 0; i < l->count; i++) {
-        if (l->all[i].family == l->all[best].family || !competes(l, i, l->all[best].condition))
+        if (are_same(l, i, best) || !competes(l, i, l->all[best].condition))
             continue;
         const enum order order = order_of(l, best, i);
         l->standings[i].is_top = order != ORDER_BETTER;

@@ -73,10 +73,13 @@ says '200 ms to 400 ms'
 sweep unreached.db "${unreached[@]}" --set failure_timeout=5s
 is no_choice '' && says 'Choose lease.'
 
-# ---- The middle orders ranges ----
-sweep ranges.db --vary 'raft.election_timeout=500ms..1s,2s..10s,3s..4s'
+# ---- Of a range, the lower end counts; if it ends later, the downtime decides ----
+sweep ranges.db --vary 'raft.election_timeout=500ms..1s,2s..20s,3s..4s' --runs 30
 is choice raft.election_timeout=3s..4s
-for upper in 5s 4s; do
+omits 'no leader'
+sweep ranges.db --vary 'raft.election_timeout=2s..20s,3s..4s' --runs 30
+is no_choice undisturbed
+for upper in 8s 4s; do
     sweep ranges.db --vary "raft.election_timeout=500ms..$upper,2s..4s"
     is choice raft.election_timeout=2s..4s
 done

@@ -205,7 +205,7 @@ Test(verdict, a_variant_does_not_tie_with_itself)
     cr_expect_eq(decided().choice, 0);
 }
 
-Test(verdict, the_middle_of_a_range_orders_timeouts)
+Test(verdict, the_lower_end_of_a_range_orders_timeouts_and_then_the_upper_end)
 {
     struct entrant *wide = add(1);
     wide->longest_timeout = 8;
