@@ -344,7 +344,7 @@ static const char *doubt_of_gain(const struct regression *r, const struct regres
                                  const struct regression_metric *f)
 {
     if (v->difference != NULL)
-        return "the test conditions differ";
+        return v->has_lost_faults ? "the new runs have fewer faults" : "the test conditions differ";
     if (was_read_otherwise(r, v))
         return "the versions may read the scenario differently";
     if (v->is_biased)

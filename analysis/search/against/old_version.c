@@ -78,19 +78,31 @@ static struct differences differences_of(struct arena *arena, const struct scena
     return d;
 }
 
+struct counted_faults {
+    const struct scenario *scenario;
+    sim_ns end; /* a recurring fault counts only before it */
+    uint64_t count;
+};
+
 static bool add_faults(void *context, const struct run_record *record)
 {
-    *(double *) context += record->result.fault_count;
+    struct counted_faults *c = context;
+    const struct run_result *r = &record->result;
+    for (const struct fault_row *f = r->faults; f < r->faults + r->fault_count; f++) {
+        const bool is_written = f->spec < c->scenario->fault_count;
+        const bool recurs = is_written ? c->scenario->faults[f->spec].recurring
+                                       : scenario_hiccup(c->scenario, f->spec) != NULL;
+        c->count += !recurs || f->begin < c->end;
+    }
     return true;
 }
 
 /* Only runs can count the faults: an entry can recur, or wait for a trigger. These are the runs
- * with which a comparison begins. A shorter run alone loses no fault. */
+ * with which a comparison begins. A shorter run loses no recurring fault. */
 static bool loses_faults(const struct examination *x, const struct scenario *old,
                          const struct scenario *new, struct differences d)
 {
-    if (d.fault_key_count == 0
-        || (d.fault_key_count == 1 && key_lies_in(d.fault_keys[0], "duration")))
+    if (d.fault_key_count == 0)
         return false;
     const struct sweep_request *request = &x->pair->sides[SIDE_NEW].request;
     const bool has_few = !request->is_sequential && x->new->seed_count < SEQUENCE_FIRST_LOOK;
@@ -98,16 +110,17 @@ static bool loses_faults(const struct examination *x, const struct scenario *old
         = {x->new->seed_first, has_few ? x->new->seed_count : SEQUENCE_FIRST_LOOK};
     double faults[SIDE_COUNT] = {0};
     for (unsigned side = 0; side < SIDE_COUNT; side++) {
-        struct batch batch = {side == SIDE_OLD ? old : new,
+        struct counted_faults counted = {side == SIDE_OLD ? old : new, .end = new->duration};
+        struct batch batch = {counted.scenario,
                               seeds,
                               .jobs = request->pool.jobs > 0 ? request->pool.jobs : 1,
                               .events_max = request->pool.events_max,
                               .memory_max = request->pool.memory_max,
                               .budget = sequence_events_max(new),
                               .without_hash = true};
-        if (x->failure->set || !batch_run(&batch, add_faults, &faults[side], x->failure))
+        if (x->failure->set || !batch_run(&batch, add_faults, &counted, x->failure))
             return false;
-        faults[side] /= (double) batch.runs;
+        faults[side] = (double) counted.count / (double) batch.runs;
     }
     return regression_has_lost_faults(faults);
 }

@@ -71,6 +71,8 @@ once='{at: 1s, for: 500ms, pause: leader}' recurring='{at: 1s, every: 1s, for: 5
 fresh && faults "$recurring" && commit && faults "$once"
 judged 1 undecided/compared tests --against HEAD
 judged 0 passed/other_faults tests --against HEAD --set "faults=[$recurring]" --set duration=3s
+judged 0 passed/other_faults tests --against HEAD --set "faults=[${recurring/500ms/600ms}]" --set duration=3s
+ends_with 1 compare tests --against HEAD --runs 20 && says 'fewer faults'
 faults "$once, ${once/1s/2s}" && commit && faults "$recurring"
 judged 0 passed/other_faults tests --against HEAD
 fresh && commit && sed -i 's/^faults.*/chaos: {faults: 6}/' tests/crash.yaml
