@@ -220,8 +220,8 @@ static bool write_name(const struct sample_plot *d, struct chart_panel *panel, u
     return fmax(left, right) > LETTER_SHARE * (double) strlen(name);
 }
 
-/* Marks the percentiles, and says at the end of a curve that the longest time is a lower bound. */
-/* Returns how many of the percentiles have a mark; these are the first ones. */
+/* Marks the percentiles, and says at the end of a curve that the longest time is a lower bound.
+ * Returns how many of the percentiles have a mark; these are the first ones. */
 static unsigned write_marks(const struct sample_plot *d, struct chart_panel *panel, unsigned series)
 {
     static const double marked[] = {0.5, 0.9, 0.99};

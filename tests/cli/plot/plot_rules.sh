@@ -53,7 +53,7 @@ for view in 'curves.db --x=algorithm' 'grid.db --y=algorithm --x=cluster.nodes';
     read -ra options <<<"$view"
     draws "${options[@]}" --series network.loss --metric downtime.total
     inside plot.gp says 'Bully (split brain)"'
-    inside plot.gp omits 'loss (split brain)' '% (split brain)' 'had split brain'
+    inside plot.gp omits 'loss (split brain)' '% (split brain)' 'had split brain' # that sentence belongs in the caption
 done
 
 # ---- The line of setup tells the order of the faults ----
