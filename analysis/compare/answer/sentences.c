@@ -123,8 +123,7 @@ static const char *predicate_of(const struct telling *t, enum failure_mark mark)
 static const char *about_timeout(const struct telling *t, uint32_t choice)
 {
     const uint32_t shorter = t->standings[choice].shorter;
-    if (shorter == GROUP_NONE || shorter == t->verdict->too_short
-        || t->standings[shorter].out <= OUT_LONG_TIMEOUT)
+    if (shorter == GROUP_NONE || shorter == t->verdict->too_short)
         return NULL;
     const enum failure_mark mark = marks_worst(t->verdict, shorter);
     if (mark == FAILURE_MARK_COUNT)
@@ -254,7 +253,7 @@ static const char *how_to_equalize(const struct telling *t, uint32_t group)
 static struct refusal refuse_undisturbed(const struct telling *t, uint32_t group)
 {
     const char *name = telling_name(t, group, false);
-    if (!t->standings[group].has_longer)
+    if (!t->standings[group].varies)
         return (struct refusal){TEXT("%s has the %s, but also a shorter timeout",
                                      telling_name(t, group, true), best_value(t)),
                                 how_to_equalize(t, group)};

@@ -25,8 +25,7 @@ const char *telling_name(const struct telling *t, uint32_t group, bool with_time
 {
     const struct factors *f = &t->verdict->factors;
     const struct factor *timeout = factors_find(f, t->verdict->timeout_key);
-    const struct standing *own = &t->standings[group];
-    const bool names_timeout = with_timeout && (own->has_longer || own->shorter != GROUP_NONE);
+    const bool names_timeout = with_timeout && t->standings[group].varies;
     const char *subject = "", *settings = "";
     for (const struct factor *one = f->all; one != NULL && one < f->all + f->count; one++) {
         const char *value = one->values[one->of_group[group]];

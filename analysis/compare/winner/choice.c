@@ -73,6 +73,7 @@ static struct standing standing_of(const struct lineup *l, uint32_t group)
         if (waits_longer(l, group, i) && waits_longer(l, i, s.shorter))
             s.shorter = i;
     }
+    s.varies = s.has_longer || s.shorter != GROUP_NONE;
     return s;
 }
 
@@ -80,7 +81,7 @@ static struct standing standing_of(const struct lineup *l, uint32_t group)
 static bool varies_timeout(const struct lineup *l)
 {
     for (uint32_t i = 0; i < l->count; i++)
-        if (l->standings[i].has_longer)
+        if (l->standings[i].varies)
             return true;
     return false;
 }
@@ -117,6 +118,23 @@ static bool loses_by_design(const struct lineup *l, uint32_t group)
     return false;
 }
 
+/* The longest failed timeout of the group's family that begins or ends earlier; or GROUP_NONE. */
+static uint32_t failed_below(const struct lineup *l, uint32_t group)
+{
+    const struct entrant *own = &l->all[group];
+    uint32_t found = GROUP_NONE;
+    for (uint32_t i = 0; i < l->count; i++) {
+        const struct entrant *other = &l->all[i];
+        const bool has_failed
+            = other->family == own->family && l->standings[i].out > OUT_LONG_TIMEOUT;
+        const bool is_earlier
+            = other->timeout < own->timeout || other->longest_timeout < own->longest_timeout;
+        if (has_failed && is_earlier && waits_longer(l, i, found))
+            found = i;
+    }
+    return found;
+}
+
 static void rule_out(const struct lineup *l)
 {
     struct standing *s = l->standings;
@@ -136,6 +154,9 @@ static void rule_out(const struct lineup *l)
         for (uint32_t k = s[i].shorter; k != GROUP_NONE && s[i].out == OUT_NOT; k = s[k].shorter)
             if (s[k].out == OUT_NOT && l->all[k].longest_timeout <= l->all[i].longest_timeout)
                 s[i].out = OUT_LONG_TIMEOUT;
+    for (uint32_t i = 0; i < l->count; i++)
+        if (s[i].out == OUT_NOT)
+            s[i].shorter = failed_below(l, i);
 }
 
 const bool *choice_needs_rulings(struct arena *arena, const struct entrant *entrants,
@@ -199,14 +220,6 @@ static struct contest without_entrants(const struct lineup *l, uint32_t conditio
     return (struct contest){condition, reasons[s[best].out], best, LACK_NOTHING};
 }
 
-static bool has_failed_with_shorter(const struct lineup *l, uint32_t group)
-{
-    for (uint32_t k = l->standings[group].shorter; k != GROUP_NONE; k = l->standings[k].shorter)
-        if (l->standings[k].out > OUT_LONG_TIMEOUT)
-            return true;
-    return false;
-}
-
 /* Also holds for two groups of a variant that the varied key does not reach. */
 static bool are_same(const struct lineup *l, uint32_t a, uint32_t b)
 {
@@ -217,16 +230,16 @@ static bool are_same(const struct lineup *l, uint32_t a, uint32_t b)
 static bool wins_by_timeout(const struct lineup *l, uint32_t group)
 {
     const struct entrant *own = &l->all[group];
-    if (has_failed_with_shorter(l, group) || own->timeout == 0)
+    if (l->standings[group].shorter != GROUP_NONE || own->timeout == 0)
         return false;
     for (uint32_t i = own->condition; i < l->count; i++) {
         const struct entrant *other = &l->all[i];
-        const bool is_beaten = other->condition == own->condition && !l->standings[i].is_top
-                               && l->standings[i].out <= OUT_LONG_TIMEOUT;
+        if (other->condition != own->condition || l->standings[i].out > OUT_LONG_TIMEOUT)
+            continue;
         const bool is_faster
             = !own->keeps_leader && is_noticeably_less(own->timeout, other->timeout);
         const bool is_own = other->family == own->family && !are_same(l, i, group);
-        if (is_beaten && (is_faster || is_own))
+        if (is_own || (is_faster && !l->standings[i].is_top))
             return true;
     }
     return false;

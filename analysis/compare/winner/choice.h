@@ -81,8 +81,11 @@ struct entrant {
 /* What the rule finds about that group. */
 struct standing {
     enum exclusion out;
-    uint32_t shorter; /* the next shorter timeout of its family; or GROUP_NONE */
+    /* The next shorter timeout of its family; or GROUP_NONE. If it is not out, only one that has
+     * failed counts. */
+    uint32_t shorter;
     bool has_longer;
+    bool varies;                   /* its family has another timeout */
     bool is_unsafe;                /* these three are of its variant, in any run */
     bool was_isolated, was_paused; /* and another node was elected */
     bool is_top;                   /* no rival clearly beats it */

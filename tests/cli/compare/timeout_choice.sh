@@ -76,9 +76,11 @@ is no_choice '' && says 'Choose lease.'
 # ---- Of a range, the lower end counts; if it ends later, the downtime decides ----
 sweep ranges.db --vary 'raft.election_timeout=500ms..1s,2s..20s,3s..4s' --runs 30
 is choice raft.election_timeout=3s..4s
-omits 'no leader'
-sweep ranges.db --vary 'raft.election_timeout=2s..20s,3s..4s' --runs 30
-is no_choice undisturbed
+says 'conclave why' && omits 'no leader'
+for wide in 2s..20s 2s..5s; do
+    sweep ranges.db --vary "raft.election_timeout=$wide,3s..4s" --runs 30
+    is no_choice undisturbed && says 'Add shorter timeouts'
+done
 for upper in 8s 4s; do
     sweep ranges.db --vary "raft.election_timeout=500ms..$upper,2s..4s"
     is choice raft.election_timeout=2s..4s

@@ -215,6 +215,18 @@ Test(verdict, the_lower_end_of_a_range_orders_timeouts_and_then_the_upper_end)
     cr_expect_eq(decided().choice, 2);
 }
 
+Test(verdict, a_range_that_begins_later_but_ends_earlier_can_be_the_one_that_is_too_short)
+{
+    struct entrant *wide = add(1);
+    wide->longest_timeout = 12;
+    struct entrant *narrow = add_timeout(wide, 2, 2);
+    narrow->longest_timeout = 3;
+    narrow->ruling = RATE_TOO_HIGH;
+    add_timeout(wide, 4, 4)->longest_timeout = 14;
+    cr_expect_eq(decided().choice, 0);
+    cr_expect_eq(decided().standings[0].shorter, 1);
+}
+
 Test(verdict, the_shortest_timeout_does_not_win_if_nothing_disturbed_it)
 {
     add_timeout(add(1), 2, 2);
