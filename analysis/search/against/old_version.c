@@ -80,29 +80,35 @@ static struct differences differences_of(struct arena *arena, const struct scena
 
 struct counted_faults {
     const struct scenario *scenario;
-    sim_ns end; /* a recurring fault counts only before it */
+    sim_ns end; /* from then on, only the first occurrence of an entry counts */
     uint64_t count;
 };
+
+static bool is_first_occurrence(const struct run_result *r, const struct fault_row *row)
+{
+    const struct fault_row *first = r->faults;
+    while (first->spec != row->spec)
+        first++;
+    return first == row;
+}
 
 static bool add_faults(void *context, const struct run_record *record)
 {
     struct counted_faults *c = context;
     const struct run_result *r = &record->result;
-    for (const struct fault_row *f = r->faults; f < r->faults + r->fault_count; f++) {
-        const bool is_written = f->spec < c->scenario->fault_count;
-        const bool recurs = is_written ? c->scenario->faults[f->spec].recurring
-                                       : scenario_hiccup(c->scenario, f->spec) != NULL;
-        c->count += !recurs || f->begin < c->end;
-    }
+    for (const struct fault_row *f = r->faults; f < r->faults + r->fault_count; f++)
+        c->count += f->begin < c->end
+                    || (scenario_hiccup(c->scenario, f->spec) == NULL && is_first_occurrence(r, f));
     return true;
 }
 
 /* Only runs can count the faults: an entry can recur, or wait for a trigger. These are the runs
- * with which a comparison begins. A shorter run loses no recurring fault. */
+ * with which a comparison begins. A shorter run alone loses no fault. */
 static bool loses_faults(const struct examination *x, const struct scenario *old,
                          const struct scenario *new, struct differences d)
 {
-    if (d.fault_key_count == 0)
+    if (d.fault_key_count == 0
+        || (d.fault_key_count == 1 && key_lies_in(d.fault_keys[0], "duration")))
         return false;
     const struct sweep_request *request = &x->pair->sides[SIDE_NEW].request;
     const bool has_few = !request->is_sequential && x->new->seed_count < SEQUENCE_FIRST_LOOK;

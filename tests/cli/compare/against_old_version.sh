@@ -77,6 +77,9 @@ faults "$once, ${once/1s/2s}" && commit && faults "$recurring"
 judged 0 passed/other_faults tests --against HEAD
 fresh && commit && sed -i 's/^faults.*/chaos: {faults: 6}/' tests/crash.yaml
 judged 0 passed/other_faults tests --against HEAD --set duration=15s
+# A shorter run excuses fewer repetitions, but no deleted entry.
+fresh && faults "$once, {at: 3500ms, every: 1s, for: 300ms, isolate: leader}" && commit && faults "$once"
+judged 1 undecided/compared tests --against HEAD --set duration=3s
 # A file that only the faults read belongs to them.
 fresh && faults "${once/500ms/50ms}" && commit && printf '%s\n' 60ms 70ms >tests/pauses.txt
 faults "${once/500ms/empirical(pauses.txt)}" && git add -A
