@@ -120,7 +120,8 @@ static bool can_be_placeholder(struct slice time)
 static bool marks_timeout(struct slice name, struct slice cell)
 {
     static const char *const yes[] = {"true", "t", "yes", NULL};
-    static const char *const flags[] = {"timed_out", "timed out", "timedout", NULL};
+    static const char *const flags[]
+        = {"timed_out", "timed out", "timed-out", "timedout", "is_timed_out", NULL};
     return is_any_word(cell, yes) || (is_word(cell, "1") && is_any_word(name, flags));
 }
 

@@ -32,6 +32,7 @@ Test(tables, a_probe_without_an_answer_is_no_sample)
     static const struct saved saved[] = {
         {"seq,latency_ms,status\n1,20,ok\n2,0,timeout\n3,1000,Timed out\n", "20000"},
         {"seq,latency_ms,timed_out\n1,20,0\n2,5000,1\n", "20000"},
+        {"seq,latency_ms,is_timed_out\n1,20,0\n2,5000,1\n", "20000"},
         {"seq,latency_ms,sent,failed\n1,20,10,0\n2,40,10,1\n", "20000 40000"},
         {"Status,latency_ms\nSuccess,20\nTimedOut,0\nDestinationHostUnreachable,0\n", "20000"},
         {"seq,latency_ms,note\n1,20,\n2,-1,request timeout\n3,0,failed\n", "20000"},
