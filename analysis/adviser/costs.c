@@ -4,7 +4,6 @@
 #include "analysis/adviser/candidates.h"
 #include "analysis/adviser/thresholds.h"
 #include "analysis/adviser/words_parts.h"
-#include "analysis/record/labels.h"
 #include "scenarios/language/systems/translation.h"
 
 /* The scenario may not state its version, or may have a model of settings that came later. */
@@ -82,11 +81,7 @@ static const char *grown_downtime(struct advice_table *t, const struct candidate
     const double was = cell_downtime(candidate_cell(before, COLUMN_WRITTEN));
     if (!rule_adds_downtime(t, candidate, before))
         return "";
-    /* These times include both kinds of outage, so the larger one names them. */
-    const bool is_of_writes = mean_of(candidate, COLUMN_WRITTEN, "write_outage.total")
-                              > TIE_FACTOR * mean_of(candidate, COLUMN_WRITTEN, "downtime.total");
-    return arena_format(&t->arena, "the mean %s of a run rises from %s to %s",
-                        is_of_writes ? "total " LABEL_WRITE_OUTAGE : LABEL_DOWNTIME,
+    return arena_format(&t->arena, "the mean %s of a run rises from %s to %s", downtime_label(t),
                         phrase_estimate(was, ROUND_NEAREST).text,
                         phrase_estimate(is, ROUND_NEAREST).text);
 }

@@ -177,6 +177,12 @@ const char *crash_outage_label(struct advice_table *t)
                         noun_of_trial_outage(t->bench.scenario));
 }
 
+const char *downtime_label(const struct advice_table *t)
+{
+    const bool has_writes = candidate_cell(t->present, COLUMN_WRITTEN)->problems.of_writes;
+    return has_writes ? LABEL_DOWNTIME " or " LABEL_WRITE_OUTAGE : LABEL_DOWNTIME;
+}
+
 /* The median of all failovers can then be fast; see cell_count_slow(). */
 static bool is_partly_slow(unsigned symptom, struct count count)
 {
@@ -448,8 +454,7 @@ static const char *loss_words(struct advice_table *t, const struct rival *r)
                             value_range_text(main, main->low).text,
                             value_range_text(main, main->high).text);
     case LOSS_UNASKED:
-        return arena_format(&t->arena,
-                            "your settings already pass; to optimize, give --prefer%s",
+        return arena_format(&t->arena, "your settings already pass; to optimize, give --prefer%s",
                             t->request.stall > 0 ? "" : " and --ride-out");
     case LOSS_BUDGET:
         return "it may be enough, but the budget ended before its last trials";

@@ -29,6 +29,8 @@ uint64_t findings_distinct(const struct advice_table *table);
 const char *noun_of_trial_outage(const struct scenario *scenario);
 /* "write outage after a crash (median)". */
 const char *crash_outage_label(struct advice_table *table);
+/* The name of cell_downtime(). With a workload, that is more than the metric `downtime`. */
+const char *downtime_label(const struct advice_table *table);
 
 /* A cell: "3 of 40", or the estimate of an objective or of the rate. "-" if it is not measured. */
 struct phrase count_words(const struct advice_table *table, const struct candidate *candidate,

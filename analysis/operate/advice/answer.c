@@ -180,7 +180,8 @@ static void add_grid(struct advice_lines *lines, struct adviser *a)
     struct value_line values[VALUE_LINE_COUNT]
         = {[VALUE_LINE_FAILOVER] = {.label = crash_outage_label(&a->table)},
            [VALUE_LINE_STALL] = {.label = "no election for any stall up to"},
-           [VALUE_LINE_TIME] = {.label = is_of_runs ? LABEL_DOWNTIME " per run"
+           [VALUE_LINE_TIME] = {.label = is_of_runs ? arena_format(&a->table.arena, "%s per run",
+                                                                   downtime_label(&a->table))
                                                     : LABEL_DOWNTIME " per year (only failures)"}};
     struct candidate *shown[SHOWN_CANDIDATES_MAX];
     for (unsigned i = 0; i < a->shown_count; i++) {

@@ -23,7 +23,7 @@ holds "j ->> 'ruling' = 'choose' AND j -> 'set' = '[\"workload.guard=fencing\"]'
 
 # The answer does not wait for its table.
 first_output tune s.yaml --jobs 1 --budget 10d
-omits 'downtime per run'
+omits 'downtime.* per run'
 
 echo '{algorithm: lease, cluster: {nodes: 3}, duration: 5m, faults: [{at: 1m, for: 3m, crash: s1}]}' >s.yaml
 ends_with 0 tune s.yaml --json
