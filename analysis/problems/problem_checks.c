@@ -119,7 +119,8 @@ static void describe_outages(struct arena *arena, const struct problem_table *t,
         line->value = stays_down;
     else
         line->value = arena_format(
-            arena, "%s%s%s", has_threshold ? threshold_words(p).text : "long or frequent outages",
+            arena, "%s%s%s%s", has_threshold ? threshold_words(p).text : "long or frequent outages",
+            p->outages_add_up ? " without the longest failover," : "",
             start != NULL ? " or a slow start" : "", share.text);
     if (stays_down != NULL && down->runs < row->runs)
         check_line_explain(arena, line, stays_down);
