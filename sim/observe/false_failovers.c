@@ -47,9 +47,27 @@ static bool hits_half(const struct inquiry *q, const struct fault_row *f)
     return 2 * count_targets(q, f, 0, q->world->node_count) >= q->world->node_count;
 }
 
-static bool hits_what_leader_needs(const struct inquiry *q, const struct fault_row *f)
+/* If one end of the fault's links has all members, the other one says whom it cuts off. */
+static struct fault_row narrowed(const struct inquiry *q, const struct fault_row *f)
 {
-    return hits_leader(q, f) || hits_service(q, f) || hits_half(q, f);
+    const node_id *targets = q->world->fault_targets.items;
+    const uint32_t members = q->world->node_count;
+    struct fault_row from = *f, to = *f;
+    from.target_count = 0;
+    while (from.target_count < f->target_count
+           && targets[f->target_begin + from.target_count] != NODE_NONE)
+        from.target_count++;
+    to.target_begin += from.target_count;
+    to.target_count -= from.target_count;
+    if (to.target_count > 0 && count_targets(q, &from, 0, members) == members)
+        return to;
+    return count_targets(q, &to, 0, members) == members ? from : *f;
+}
+
+static bool hits_what_leader_needs(const struct inquiry *q, const struct fault_row *fault)
+{
+    const struct fault_row f = narrowed(q, fault);
+    return hits_leader(q, &f) || hits_service(q, &f) || hits_half(q, &f);
 }
 
 /* Whether a fault of links can keep messages between the leader and its quorum or store. One

@@ -51,6 +51,19 @@ static void expect_all_asked(const char *algorithm, const char *faults)
     cr_expect_eq(c.asked, c.elections, "%s%s: %u of %u", algorithm, faults, c.asked, c.elections);
 }
 
+Test(false_failovers, a_follower_that_is_cut_off_later_does_not_explain_the_failover)
+{
+    static const char *const cuts[]
+        = {"isolate: follower, direction: in", "block: {from: all, to: follower}",
+           "block: {from: follower, to: all}"};
+    char faults[200];
+    for (size_t i = 0; i < sizeof cuts / sizeof *cuts; i++) {
+        snprintf(faults, sizeof faults,
+                 "{at: 10s, for: 5s, pause: leader}, {at: 10100ms, for: 20s, %s}", cuts[i]);
+        expect_all_asked(LEASE, faults);
+    }
+}
+
 Test(false_failovers, an_absence_is_a_failure_from_ten_seconds_above_the_timeout)
 {
     static const char *const models[] = {RAFT, LEASE};
