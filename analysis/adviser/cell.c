@@ -129,9 +129,9 @@ static bool count_storm(void *count, const struct storm_row *storm)
 static uint32_t storms_of(const struct bench *bench, const struct run_record *record)
 {
     uint32_t count = record->result.storm_count;
-    if (count == 0)
-        (void) storms_each(record->scenario, &record->result, times_timeout(bench->scenario),
-                           count_storm, &count);
+    const sim_ns present = times_timeout(bench->scenario);
+    if (count == 0 && times_timeout(record->scenario) < present)
+        (void) storms_each(record->scenario, &record->result, present, count_storm, &count);
     return count;
 }
 

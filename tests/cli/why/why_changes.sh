@@ -133,5 +133,6 @@ ends_with 1 tune raft-two-faults.yaml --set 'faults=[]' --set duration=2s --set 
 is ruling cannot_tell
 omits Keep
 
-# With the last seed, the fix removes each false failover, but the crashes still cause a third of all.
-if installed python3; then python3 -B ../changes.py "$conclave" 9..12 132102536..132102536; fi
+# With the seed 132102536, the fix removes each false failover, but the crashes still cause a third of all.
+# With the last one, a longer timeout has no storm, although its rounds would be one by the present timeout.
+if installed python3; then python3 -B ../changes.py "$conclave" 9..12 132102536..132102536 529044272..529044272; fi
