@@ -37,11 +37,16 @@ def failovers_of(run: Any) -> list[float] | None:
     """None if the run ends in an outage: the rows do not show when that failover began."""
     if run["outages"][-1]["end_ns"] == run["duration_ns"] or any(e["outcome"] == "open" for e in run["elections"]):
         return None
-    times = [(e["decided_ns"] - e["vacant_ns"]) / 1e9 for e in run["elections"]
-             if e["outcome"] == "won" and e["vacant_ns"] is not None]
+    won = [e for e in run["elections"] if e["outcome"] == "won" and e["vacant_ns"] is not None]
+    times = [(e["decided_ns"] - e["vacant_ns"]) / 1e9 for e in won]
     mean = run["metrics"]["failover_time.mean"]
-    if mean is None or (times and math.isclose(mean, sum(times) / len(times))):
+    if mean is None:
         return times
+    # A healthy leader that gives up leaves a vacancy, but no failover time.
+    forced = [time for time, e in zip(times, won) if e["trigger"] != "timeout"]
+    for samples in times, forced:
+        if samples and math.isclose(mean, sum(samples) / len(samples)):
+            return samples
     # A failover can be open without an outage: a killed master of keepalived keeps its address. No row shows it, so its
     # length comes from the mean. It must have begun after the last win.
     vacant = mean * (len(times) + 1) - sum(times)
