@@ -12,7 +12,8 @@ static bool is_drawn_stall(const struct scenario *s, uint32_t spec, const struct
     const bool stalls
         = (fault_kinds[fault->kind]->effects & (FAULT_PAUSES | FAULT_STALLS | FAULT_CUTS)) != 0;
     const bool recurs = fault->recurring && fault->when == NULL;
-    return stalls && recurs && fault->has_for && !is_measured;
+    const bool has_nodes = fault->arguments.target.count > 0; /* `block` has only links */
+    return stalls && has_nodes && recurs && fault->has_for && !is_measured;
 }
 
 /* An entry of `hiccups` has a specification for each machine. */
