@@ -198,31 +198,48 @@ static const struct stall_group *draw_group(const struct everyday *e, struct rng
     return group;
 }
 
-sim_ns everyday_draw_stall(const struct everyday *e, struct rng *stream,
-                           const struct stall_group **group)
+/* Returns the group of the next stall that can be long, and leaves the stream before its length.
+ * Nearly all stalls are short, and computing their lengths would take most of the time. */
+static const struct stall_group *skip_short_stalls(const struct everyday *e, struct stall_draws *d)
 {
-    *group = draw_group(e, stream);
-    /* Nearly all stalls are short, and computing their lengths would take most of the time. */
-    struct rng ahead = *stream;
-    if (rng_next(&ahead) > (*group)->tail_words) {
-        *stream = ahead;
-        return 0;
+    struct stall_draws own = *d; /* so that it can stay in registers */
+    const struct stall_group *found = NULL;
+    while (found == NULL && own.count < own.count_max) {
+        const struct stall_group *group = draw_group(e, &own.stream);
+        const struct rng before = own.stream;
+        own.count++;
+        if (rng_next(&own.stream) <= group->tail_words) {
+            own.stream = before;
+            found = group;
+        }
     }
-    const struct fault_spec *f = &e->sources[(*group)->first].fault;
-    const sim_ns length = f->lengths != NULL ? distribution_draw(f->lengths, stream)
-                                             : rng_between(stream, f->lasting.min, f->lasting.max);
-    return severity_is_failure(e->written, f, length) ? 0 : length;
+    *d = own;
+    return found;
+}
+
+sim_ns everyday_next_long_stall(const struct everyday *e, struct stall_draws *draws,
+                                const struct stall_group **group)
+{
+    while ((*group = skip_short_stalls(e, draws)) != NULL) {
+        const struct fault_spec *f = &e->sources[(*group)->first].fault;
+        const sim_ns length = f->lengths != NULL
+                                  ? distribution_draw(f->lengths, &draws->stream)
+                                  : rng_between(&draws->stream, f->lasting.min, f->lasting.max);
+        if (length > e->long_stall && !severity_is_failure(e->written, f, length))
+            return length;
+    }
+    return 0;
 }
 
 /* The length that about RARE_STALLS stalls of the groups exceed in a day. */
 static sim_ns rare_length(const struct everyday *e)
 {
-    struct rng stream = rng_stream(0, RNG_SWARM, rng_key("rare", sizeof "rare" - 1), 0);
-    const unsigned draws = (unsigned) fmin(e->per_second * DAY_SECONDS, DAY_DRAWS_MAX);
+    struct stall_draws draws
+        = {rng_stream(0, RNG_SWARM, rng_key("rare", sizeof "rare" - 1), 0),
+           .count_max = (uint64_t) fmin(e->per_second * DAY_SECONDS, DAY_DRAWS_MAX)};
+    const struct stall_group *group;
     sim_ns longest[RARE_STALLS + 1] = {0}; /* in ascending order */
-    for (unsigned draw = 0; draw < draws; draw++) {
-        const struct stall_group *group;
-        const sim_ns length = everyday_draw_stall(e, &stream, &group);
+    for (sim_ns length; (length = everyday_next_long_stall(e, &draws, &group)) > 0;) {
         for (unsigned i = 0; i <= RARE_STALLS && length > longest[i]; i++) {
             if (i > 0)
                 longest[i - 1] = longest[i];

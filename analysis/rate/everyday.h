@@ -57,10 +57,16 @@ bool scenario_loses_datagrams(const struct scenario *scenario);
 /* Whether it has `hiccups`, or a recurring fault of `leader` that can be as short as a stall. */
 bool scenario_stalls_each_leader(const struct scenario *scenario);
 
-/* Draws the next stall of the groups, of which there must be one, as the scenario does. Returns its
- * length, or 0 for a failure. A stall that is not long can give 0, too. */
-sim_ns everyday_draw_stall(const struct everyday *e, struct rng *stream,
-                           const struct stall_group **group);
+struct stall_draws {
+    struct rng stream;
+    uint64_t count, count_max; /* of stalls, long or not */
+};
+
+/* Draws the stalls of the groups as the scenario does, until one is long, but no failure. So it
+ * needs no formula for a tail, and gives the same stalls on every machine. Returns the length, and
+ * sets *group. 0: the draws are used up. Without a group, count_max must be 0. */
+sim_ns everyday_next_long_stall(const struct everyday *e, struct stall_draws *draws,
+                                const struct stall_group **group);
 /* Whether the source is a fault that happens once, and so counts as daily. */
 bool everyday_is_one_time(const struct everyday *e, uint32_t source);
 /* Whether the source belongs to one of the groups. */

@@ -8,6 +8,7 @@
 #define END_TIMEOUTS 5
 #define EXTRA_OWNER (UINT32_C(1) << 31) /* gives a source other draws than its origin has */
 #define PROBE_DRAWS 100000u
+#define PROBE_STALLS 4000u /* so many long ones show their share within 3 % */
 
 static struct run_sources no_sources(const struct everyday *e, struct arena *arena)
 {
@@ -59,34 +60,21 @@ struct run_sources sources_plain(const struct everyday *e, sim_ns duration, sim_
 
 /* ---- Runs with extra stalls ------------------------------------------------------------------ */
 
-/* Draws the stalls of all groups as the scenario does, and keeps the long ones. So it needs no
- * formula for a tail, and gives the same stalls on every machine. */
-struct sieve {
-    const struct everyday *everyday;
-    struct rng stream;
-    uint64_t draws, draws_max;
-};
-
 /* Returns the length of the next long stall, and sets *source. 0: the draws are used up. */
-static sim_ns next_long_stall(struct sieve *s, uint32_t *source)
+static sim_ns next_long_stall(const struct everyday *e, struct stall_draws *draws, uint32_t *source)
 {
-    const struct everyday *e = s->everyday;
-    while (s->draws < s->draws_max) {
-        s->draws++;
-        const struct stall_group *group;
-        const sim_ns length = everyday_draw_stall(e, &s->stream, &group);
-        if (length > e->long_stall) {
-            *source = group->first + (uint32_t) rng_below(&s->stream, group->count);
-            return length;
-        }
-    }
-    return 0;
+    const struct stall_group *group;
+    const sim_ns length = everyday_next_long_stall(e, draws, &group);
+    if (length > 0)
+        *source = group->first + (uint32_t) rng_below(&draws->stream, group->count);
+    return length;
 }
 
-static struct sieve sieve_of(const struct everyday *e, uint64_t seed, uint64_t draws_max)
+static struct stall_draws draws_of(uint64_t seed, uint64_t count_max)
 {
-    return (struct sieve){e, rng_stream(seed, RNG_SWARM, rng_key("extra", sizeof "extra" - 1), 0),
-                          .draws_max = draws_max};
+    return (struct stall_draws){
+        rng_stream(seed, RNG_SWARM, rng_key("extra", sizeof "extra" - 1), 0),
+        .count_max = count_max};
 }
 
 /* The gap in which the cluster recovers from an extra stall. A stall of less than half a timeout
@@ -102,12 +90,14 @@ bool sources_want_extra(const struct everyday *e)
 {
     if (e->group_count == 0)
         return false;
-    struct sieve sieve = sieve_of(e, 0, PROBE_DRAWS);
+    struct stall_draws draws = draws_of(0, PROBE_DRAWS);
     double seconds = 0; /* that a run needs for these stalls */
-    uint32_t source;
-    for (sim_ns length; (length = next_long_stall(&sieve, &source)) > 0;)
+    const struct stall_group *group;
+    sim_ns length;
+    for (unsigned i = 0;
+         i < PROBE_STALLS && (length = everyday_next_long_stall(e, &draws, &group)) > 0; i++)
         seconds += ((double) length + (double) gap_after(e, length).max) / SECOND;
-    return seconds < PROBE_DRAWS / e->per_second;
+    return seconds < (double) draws.count / e->per_second;
 }
 
 /* Stalls with regular gaps never come back to back, so an extra stall must not meet them. */
@@ -138,24 +128,24 @@ struct run_sources sources_extra(const struct everyday *e, sim_ns duration, uint
                                  uint64_t draws_max, struct arena *arena)
 {
     struct drawn_stalls *drawn = arena_array(arena, e->source_count, sizeof *drawn);
-    struct sieve sieve = sieve_of(e, seed, draws_max);
+    struct stall_draws draws = draws_of(seed, draws_max);
     struct run_sources sources = no_sources(e, arena);
     sim_ns at = sim_times(e->timeout, START_TIMEOUTS), length;
     uint32_t source;
     while (at < duration && !sources.ends_with_one_time_stall
-           && (length = next_long_stall(&sieve, &source)) > 0) {
+           && (length = next_long_stall(e, &draws, &source)) > 0) {
         const struct recorded_stall stall = {at, length};
         ARRAY_APPEND(arena, drawn[source].all, drawn[source].count, stall);
         const struct sim_range gap = gap_after(e, length);
-        at = sim_add(at, sim_add(length, rng_between(&sieve.stream, gap.min, gap.max)));
+        at = sim_add(at, sim_add(length, rng_between(&draws.stream, gap.min, gap.max)));
         sources.ends_with_one_time_stall
             = length > e->long_delay && everyday_is_one_time(e, source);
     }
     /* A slow failover must not lose its election to the end of each of many short runs. */
     sources.duration
         = sources.ends_with_one_time_stall ? sim_add(at, sim_times(e->timeout, END_TIMEOUTS)) : at;
-    sources.draws = sieve.draws;
-    sources.extra_days = (double) sieve.draws / e->per_second / DAY_SECONDS;
+    sources.draws = draws.count;
+    sources.extra_days = (double) draws.count / e->per_second / DAY_SECONDS;
     for (uint32_t i = 0; i < e->source_count; i++) {
         if (has_no_memory(&e->sources[i]))
             (void) add(&sources, e, i);
