@@ -199,17 +199,24 @@ static bool confirm_new_problems(struct search *s, struct candidate *candidate, 
 
 /* ---- The best candidate ---------------------------------------------------------------------- */
 
-/* If the present timeout is too short, a few events usually rule out a shorter one. */
-static bool is_likely_too_short(const struct advice_table *t, const struct candidate *candidate)
+/* Then its whole estimate comes first, and probably saves the other stages. That holds for a
+ * shorter timeout than one that is too short, and for an undecided look above the limit. */
+static bool is_likely_too_short(const struct search *s, const struct candidate *candidate)
 {
-    return candidate_shortens_timeout(t, candidate) && candidate_fails_rate(t, t->present)
-           && !candidate_has_depth(candidate, COLUMN_RATE, DEPTH_SAMPLE) && !rates_are_spent(t);
+    const struct advice_table *t = s->table;
+    if (candidate_has_depth(candidate, COLUMN_RATE, DEPTH_SAMPLE) || rates_are_spent(t))
+        return false;
+    if (candidate_shortens_timeout(t, candidate) && candidate_fails_rate(t, t->present))
+        return true;
+    const struct count look = rule_count(t, candidate, COLUMN_RATE, SYMPTOM_FALSE_FAILOVERS);
+    return rates_are_among(t, s->aim.asked) && look.failing == 0
+           && look.amount > t->bench.limit.per_day;
 }
 
 static bool advance(struct search *s, struct entry *e)
 {
-    struct stage stage = {.column = COLUMN_RATE};
-    if (e->stage == 0 || !is_likely_too_short(s->table, e->candidate))
+    struct stage stage = {COLUMN_RATE, DEPTH_SAMPLE};
+    if (e->stage == 0 || !is_likely_too_short(s, e->candidate))
         stage = s->stages[e->stage++];
     /* Aim: no advice shortens a timeout to one that fails. */
     if (stage.column == COLUMN_RATE && candidate_must_pass(s->table, e->candidate))
