@@ -249,6 +249,20 @@ static bool parse_quantity(struct parser *p, double *value, struct number_unit *
     return true;
 }
 
+/* An objective has no arithmetic, so a word after `1/` that is no metric is meant as a period. */
+static void refuse_unknown_period(struct parser *p)
+{
+    if (p->dialect != DIALECT_OBJECTIVE || !take_sign(p, "/"))
+        return;
+    skip_space(p);
+    const char *word = p->text + p->at;
+    const size_t length = is_name_letter(peek(p, 0)) ? word_length(p) : 0;
+    size_t taken;
+    if (length > 0 && metric_find_at(word, p->length - p->at, &taken) == UINT32_MAX)
+        fail(p, p->at, "write /hour, /day, /week, /month, /year, or a duration such as /90d",
+             "unknown period `%.*s`", (int) (length < 40 ? length : 40), word);
+}
+
 /* `1m30s` is one number, and so is the error budget `1m30s/30d`. */
 static struct term *parse_number(struct parser *p)
 {
@@ -274,6 +288,7 @@ static struct term *parse_number(struct parser *p)
     if (take_word(p, "per"))
         fail(p, end + 1, "write for example `1 per day` or `5m per 30d`",
              "`per` needs a count or a time before it, and a duration after it");
+    refuse_unknown_period(p);
     p->at = end;
     return new_term(
         p, (struct term){

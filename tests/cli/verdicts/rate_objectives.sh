@@ -32,4 +32,8 @@ holds "j ->> '\$.scenarios[0].objectives[0].estimate' BETWEEN 30 * 0.25 AND 30 *
 # ---- `survive` keeps the network, and so it tests the objective ----
 scenario 'algorithm: raft, failure_timeout: 1s, network: {loss: 20%}, objectives: [false_failovers < 1/day]'
 ends_with 1 survive s.yaml
+
+# ---- A mistyped period is not taken for a metric ----
+refuses 'unknown period' check s.yaml --set 'objectives=[false_failovers < 1/mont]'
+refuses 'unknown metric' check s.yaml --set 'expect=[false_failovers < 1/electons]'
 echo "an objective on the rate passes only for what was tested"
