@@ -47,7 +47,10 @@ static bool take_run(void *context, const struct run_record *record)
     struct rate_example *x = context;
     const struct run_result *r = &record->result;
     for (uint32_t i = 0; i < r->election_count && r->status == WORLD_ENDED; i++) {
-        if (r->elections[i].false_failover == FALSE_FAILOVER_NONE)
+        const struct election_suspect suspect = r->elections[i].suspect;
+        const bool follows_stall = suspect.length > 0 && suspect.spec == 0; /* the only fault */
+        if (r->elections[i].false_failover == FALSE_FAILOVER_NONE
+            || (x->kind == EXAMPLE_STALL && !follows_stall))
             continue;
         x->seed = r->seed;
         x->election = r->elections[i].number;
@@ -56,7 +59,8 @@ static bool take_run(void *context, const struct run_record *record)
     return true;
 }
 
-/* Sets the seed and the election, if a run has a false failover. */
+/* Sets the seed and the election, if a run has a false failover. With EXAMPLE_STALL, the added
+ * stall must be its cause. */
 static bool try_seeds(struct rate_example *x, const struct scenario *scenario,
                       struct failure *failure)
 {

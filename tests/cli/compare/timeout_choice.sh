@@ -102,6 +102,19 @@ ends_with 0 run s.yaml --set 'expect=[false_failovers == 0]' --set 'hiccups.0.ev
 ends_with 1 run s.yaml "${daily[@]}" --set 'hiccups=[]' --runs 1
 says 'not tested'
 
+# ---- An example adds a stall only if that causes the election ----
+cat >frequent.yaml <<'YAML'
+system: consul
+cluster: {nodes: 3}
+duration: 10m
+hiccups: [{pause: all, every: "exponential(30m)", for: "lognormal(8s, 0.8)"}]
+YAML
+ends_with 0 sweep frequent.yaml --runs 1 --vary consul.raft_multiplier=1,2 --json
+eval "example=($(json 'variants[1].false_failovers_per_day.repeat'))"
+ends_with 0 "${example[@]:1}"
+says 'the leader was paused'
+[[ ${example[*]} != *faults=* ]] || says 'faults.0'
+
 # ---- A sweep that varies no timeout speaks of it only if it is clearly too short ----
 rivals=(--vary 'raft.pre_vote=true,false' --seeds 1..20 --set 'faults=[{at: 30s, for: 20s, isolate: follower}]')
 ends_with 0 sweep s.yaml --db rivals.db --json "${rivals[@]}"
