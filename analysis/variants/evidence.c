@@ -161,6 +161,14 @@ static bool draws_loss(const struct scenario *s)
     return false;
 }
 
+static bool has_everyday_faults(const struct scenario *s)
+{
+    bool has_some = s->hiccup_count > 0 || scenario_loses_datagrams(s);
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        has_some |= s->faults[i].recurring && everyday_keeps_fault(s, i);
+    return has_some && everyday_exists(s);
+}
+
 struct traits traits_of(const struct scenario *s)
 {
     const struct algorithm *a = s->algorithm;
@@ -184,6 +192,7 @@ struct traits traits_of(const struct scenario *s)
                            .fenced = fenced,
                            .unique_terms = has_unique_terms(s),
                            .has_hiccups = s->hiccup_count > 0,
+                           .has_everyday_faults = has_everyday_faults(s),
                            .loses_datagrams = scenario_loses_datagrams(s),
                            .names_transport = names_transport(s),
                            .uses_tcp = s->transport == TRANSPORT_TCP,

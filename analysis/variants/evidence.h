@@ -63,15 +63,16 @@ struct traits {
     bool writes_outside; /* see workload_writes_outside() */
     bool pauses;         /* a fault pauses processes */
     bool has_hiccups;
-    bool loses_datagrams; /* see scenario_loses_datagrams() */
-    bool names_transport; /* or has a system; otherwise, the algorithm's default applies */
+    bool has_everyday_faults; /* recurring stalls or lost datagrams, which an estimate can test */
+    bool loses_datagrams;     /* see scenario_loses_datagrams() */
+    bool names_transport;     /* or has a system; otherwise, the algorithm's default applies */
     bool uses_tcp;
-    bool draws_loss;      /* `loss` is among the kinds of its `chaos` */
-    bool asynchronous;    /* the leader alone acknowledges them */
-    bool needs_nobody;    /* a node can lead without any other */
-    bool fenced;          /* its guard is fencing */
-    bool unique_terms;    /* with these options, the algorithm promises ELECTION_SAFETY */
-    bool replicates;      /* the algorithm has a log, so that lost writes can be counted */
+    bool draws_loss;   /* `loss` is among the kinds of its `chaos` */
+    bool asynchronous; /* the leader alone acknowledges them */
+    bool needs_nobody; /* a node can lead without any other */
+    bool fenced;       /* its guard is fencing */
+    bool unique_terms; /* with these options, the algorithm promises ELECTION_SAFETY */
+    bool replicates;   /* the algorithm has a log, so that lost writes can be counted */
     /* The workload has no guard only because the scenario names none: the algorithm has one. */
     bool skips_quorum;     /* see problems_skip_quorum() */
     bool voids_invariants; /* a fault erases a disk, and the algorithm assumes durable storage */

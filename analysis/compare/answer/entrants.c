@@ -133,6 +133,7 @@ static struct entrant entrant_of(const struct verdict *v, const struct contender
                             .stays_down
                             = never_led || problems_have(&c->problems, PROBLEM_STAYS_DOWN),
                             .has_storms = c->sums.storms.runs > 0,
+                            .has_rate_limit = has_limit,
                             .flaps = v->facts[group].flapping_runs > 0 && !has_limit,
                             .keeps_leader = !problems_have(&c->problems, PROBLEM_LEADER_CHANGES),
                             .fails_over_late = v->facts[group].defect == DEFECT_NO_FAILOVER,

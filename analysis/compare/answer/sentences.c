@@ -228,6 +228,14 @@ static struct refusal refuse_goals(const struct telling *t, const struct contest
                             "Try other values, or `conclave tune`."};
 }
 
+#define RATE_OBJECTIVE "an objective such as `false_failovers < 1/month`"
+
+/* Whether an objective would test the group's false failovers, and nothing does yet. */
+static bool has_untested_rate(const struct telling *t, uint32_t group)
+{
+    return t->all->all[group].traits.has_everyday_faults && !t->entrants[group].has_rate_limit;
+}
+
 /* One key can vary the timeouts only if all rivals have it. `failure_timeout` does not reach
  * systems and some algorithms. */
 static const char *how_to_equalize(const struct telling *t, uint32_t group)
@@ -241,6 +249,9 @@ static const char *how_to_equalize(const struct telling *t, uint32_t group)
         are_alike &= t->all->all[i].traits.model == own->traits.model;
         owner = owner != NULL ? owner : t->all->all[i].has_own_times;
     }
+    if (are_alike && has_untested_rate(t, group))
+        return "Make the timeouts equal, or vary them with --vary. To see their false failovers, "
+               "add " RATE_OBJECTIVE ".";
     if (are_alike)
         return "Make the timeouts equal, or vary them with --vary.";
     if (owner == NULL)
@@ -308,6 +319,9 @@ static struct refusal refuse_tie(const struct telling *t, const struct contest *
         hint = "Long times were cut off: let the faults or the runs last longer.";
     else if (t->standings[c->subject].is_open)
         hint = "Add --runs auto.";
+    else if (has_untested_rate(t, c->subject))
+        hint = "Their false failovers can still differ: add " RATE_OBJECTIVE
+               ". Or decide by another metric: `conclave compare --prefer METRIC`.";
     return (struct refusal){TEXT("%s tie", names), hint};
 }
 

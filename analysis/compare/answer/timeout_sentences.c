@@ -91,16 +91,24 @@ void tell_rate_of_choice(const struct telling *t, uint32_t choice)
         telling_add_detail(t, rate_daily_note(t->arena, rate_of(t, shorter)));
 }
 
+/* The longest timeout of the family that is shorter by LONGER_FACTOR; or GROUP_NONE. */
+static uint32_t clearly_shorter(const struct telling *t, uint32_t group)
+{
+    uint32_t i = t->standings[group].shorter;
+    while (i != GROUP_NONE && t->entrants[group].timeout < LONGER_FACTOR * t->entrants[i].timeout)
+        i = t->standings[i].shorter;
+    return i;
+}
+
 static const char *hint_for_short_timeout(const struct telling *t, uint32_t group)
 {
-    const uint32_t before = t->standings[group].shorter;
+    const uint32_t before = clearly_shorter(t, group);
     const struct rate *rate = rate_of(t, group);
     if (rate_is_of_daily_faults(rate))
         return rate_daily_note(t->arena, rate);
     /* No timeout keeps a node that returns from an isolation from deposing the leader. */
     const bool persists
         = before != GROUP_NONE
-          && t->entrants[group].timeout >= LONGER_FACTOR * t->entrants[before].timeout
           && rate_per_day(rate).value > PERSISTING_SHARE * rate_per_day(rate_of(t, before)).value;
     if (t->all->all[group].traits.loses_datagrams
         && (rate->other_count > 0 || rate->extra.runs == 0))

@@ -64,7 +64,8 @@ struct entrant {
     double missed;          /* the share of its runs that a fault missed */
     bool has_value;         /* of the deciding metric; no outage counts as 0 */
     bool is_unsafe, misses_goal, lacks_spare, stays_down, has_storms;
-    bool flaps; /* and no limit on the rate of false failovers applies */
+    bool has_rate_limit; /* on false failovers: the sweep varies a timeout, or has an objective */
+    bool flaps;          /* and no such limit applies */
     /* Only if the sweep varies a timeout, and only after `is_decided`: */
     bool is_decided;
     enum rate_ruling ruling;

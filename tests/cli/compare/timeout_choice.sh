@@ -56,6 +56,8 @@ says 'conclave merge' && omits 'run. tells'
 # ---- Nearly equal timeouts do not show what a longer one does ----
 sweep near.db --vary failure_timeout=990ms,1s
 is no_choice short_timeout && omits 'hardly helped'
+sweep near.db --vary failure_timeout=1s,1.3s,1.6s --set hiccups.0.for=8s..9s
+is no_choice short_timeout && says 'hardly helped'
 
 # ---- No answer hides the false failovers that the runs have and the estimate omits ----
 isolated=(--set raft.pre_vote=false --set 'faults=[{at: 30s, for: 1m, isolate: follower}]' --vary 'failure_timeout=1s,2s')
@@ -101,6 +103,24 @@ says 'see one: conclave why'
 ends_with 0 run s.yaml --set 'expect=[false_failovers == 0]' --set 'hiccups.0.every=1m' --set 'hiccups.0.for=100ms' --runs 3
 ends_with 1 run s.yaml "${daily[@]}" --set 'hiccups=[]' --runs 1
 says 'not tested'
+
+# ---- Only an objective tests the rates of named variants and of a tie, and the answer says so ----
+echo '{extends: s.yaml, variants: [{name: a, set: {failure_timeout: 1s}}, {name: b, set: {failure_timeout: 2s}},
+    {name: c, set: {failure_timeout: 4s}}]}' >named.yaml
+monthly=(--set 'objectives=[false_failovers < 1/month]')
+ends_with 0 sweep named.yaml --runs 20 --json
+is no_choice undisturbed && says 'false_failovers < 1/month'
+ends_with 1 sweep named.yaml --runs 20 --json --replace "${monthly[@]}"
+holds "j ->> '\$.variants[0].objectives[0].verdict' = 'failed' AND j ->> '\$.variants[1].objectives[0].verdict' = 'passed'"
+tied=(--vary 'raft.stop_transfers=true,false' --set failure_timeout=2s)
+sweep tie.db "${tied[@]}"
+is no_choice tie && says 'false_failovers < 1/month'
+sweep tie.db "${tied[@]}" "${monthly[@]}"
+is no_choice tie && says 'Take any'
+sweep tie.db "${tied[@]}" --set 'hiccups=[]' --set 'faults=[{every: 30s, for: 100ms, pause: leader}, {at: 1m, crash: leader}]'
+is no_choice tie && says 'false_failovers < 1/month'
+ends_with 0 sweep drawn.yaml --runs 3 --db drawn_tie.db --json "${tied[@]}" # it has no estimate
+is no_choice tie && says 'Take any'
 
 # ---- An example adds a stall only if that causes the election ----
 cat >frequent.yaml <<'YAML'
