@@ -131,9 +131,18 @@ static double price_of_adjustments(const struct advice_table *t, const struct ca
 
 /* ---- The order of the candidates ------------------------------------------------------------- */
 
-/* Adds the new problems to the score. `worst` is the rank of the question. */
+static bool is_among(const struct advice_table *t, uint64_t findings, unsigned column,
+                     unsigned symptom)
+{
+    EACH_FINDING (f, t)
+        if ((findings & bit_of(t, f)) != 0 && f->column == column && f->symptom == symptom)
+            return true;
+    return false;
+}
+
+/* Adds the new problems to the score. `worst` is the rank of the question, which is `asked`. */
 static void score_new(const struct advice_table *t, const struct candidate *candidate,
-                      enum rank worst, struct candidate_score *score)
+                      uint64_t asked, enum rank worst, struct candidate_score *score)
 {
     double price = 0;
     for (unsigned column = 0; column < t->column_count; column++)
@@ -156,7 +165,11 @@ static void score_new(const struct advice_table *t, const struct candidate *cand
              * the one that still recovers from a single failure wins. */
             const bool costs_recovery
                 = symptom == SYMPTOM_STAYS_DOWN && !t->columns[column].is_double;
-            if ((is_grave && rank <= worst) || costs_recovery)
+            /* Aim: no lesser gain makes up for more of the storms that the user asks about. Longer
+             * outages are different: they are the price of any longer timeout. */
+            const bool adds_storms
+                = symptom == SYMPTOM_STORM && is_among(t, asked, column, symptom);
+            if ((is_grave && rank <= worst) || costs_recovery || adds_storms)
                 score->asked[rank] += GRADE_REMAINS;
             price = fmax(price, is_grave ? MUCH : 1);
         }
@@ -238,7 +251,7 @@ struct candidate_score rule_score(const struct advice_table *t, const struct can
     if (aim.rounds_up)
         score.price += price_of_thin_margin(t, candidate, aim.asked);
     if (candidate != t->present)
-        score_new(t, candidate, worst, &score);
+        score_new(t, candidate, aim.asked, worst, &score);
     return score;
 }
 

@@ -179,7 +179,7 @@ const struct topic rule_topics[] = {
      "     problem of safety or recovery, a timeout that only outlasts that fault is no fix. If a\n"
      "     fault names the leader or its region, a change that lets another member lead must also\n"
      "     pass with the fault on that member. A storm of false failovers is not fixed while a\n"
-     "     third of them remain.\n"
+     "     third of them remain. Clearly more storms outweigh the fix of a lesser problem.\n"
      "  3. Among equals, Conclave avoids new machines, long outages, the loss of a protection, "
      "and\n"
      "     settings with side effects, such as ZooKeeper's `tickTime`.\n"

@@ -82,3 +82,11 @@ rules choose patroni.failsafe_mode=true
 # Faults that delay the first leader are an outage, too.
 tune "system: etcd, faults: [{at: 0s, for: 20s, crash: [n1, n2]}]" --set duration=30s
 rules choose cluster.nodes=5
+
+# A timeout that brings more storms and as many false failovers is no trade, although it has fewer takeovers.
+tune "system: consul, consul: {raft_multiplier: 1}, faults: [{at: 1m..2m, for: 2m, crash: leader}],
+    hiccups: [{pause: all, every: exponential(30m), for: 'lognormal(8s, 0.8)'}]" --set duration=10m --vary consul.raft_multiplier=1..2
+is ruling no_cure
+# But longer outages are the price of any trade.
+tune "system: etcd, faults: [{every: exponential(20s), for: 'lognormal(2s, 1)', pause: leader}, {at: 1m, for: 1m, crash: leader}]"
+is ruling trade
