@@ -101,6 +101,10 @@ class Incident:
                 named.append(Leadership(member, at, DURATION))
         return named
 
+    def unconfirmed_promotions(self) -> int:
+        """Of replicas that became master, but failed before a sentinel saw that."""
+        return max(0, self.logs.count("MASTER MODE enabled") - (len(self.leaderships) - 1))
+
     def serves(self, master: Leadership) -> Times:
         member = master.member
         is_fit = self.works(member) & ~self.under(member, ["isolate"]) & ~self.stopping(member)

@@ -143,14 +143,14 @@ def member_lost_leader(facts: Facts, said: re.Match[str]) -> bool:
 @claim(r"(?P<least>At least )?(?P<count>\d+) (?:LEADER changes?|elections?(?(least)|(?= \(\d+ re-)))"
        r"(?: \((?P<same>\d+) re-elected the same member\))?(?: in LENGTH)?")
 def leader_changed(facts: Facts, said: re.Match[str]) -> bool:
-    """A loss at the end of the logs can count as a change."""
+    """A loss at the end of the logs can count as a change. So can an unconfirmed promotion, and the way back from it."""
     real = facts.incident
     true = sum(one.begin < facts.end + NEAR for one in real.leaderships) - 1
     pending = bool(widen(real.vacant, 0, real.detection) & between(facts.end, facts.end))
     members = [one.member for one in real.leaderships if one.begin < facts.end + NEAR]
     if not said["least"] and int(said["same"] or 0) != sum(a == b for a, b in zip(members, members[1:])):
         return False
-    return (0 if said["least"] else true) <= int(said["count"]) <= true + pending
+    return (0 if said["least"] else true) <= int(said["count"]) <= true + pending + 2 * real.unconfirmed_promotions()
 
 
 @claim(r"The logs show only one LEADER, (?P<member>MEMBER), in LENGTH")
