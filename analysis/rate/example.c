@@ -81,12 +81,18 @@ static bool try_seeds(struct rate_example *x, const struct scenario *scenario,
     return good;
 }
 
+/* Each cause has its own days; see rate_per_day(). */
+static bool is_mostly_of_stalls(const struct rate *rate)
+{
+    return 2 * (double) rate->other_count <= rate_per_day(rate).value * rate->plain.days;
+}
+
 bool rate_find_example(struct rate *rate, const struct scenario *scenario, struct failure *failure)
 {
     if (rate->example.kind != EXAMPLE_UNSOUGHT || rate_count(rate) == 0)
         return true;
     struct rate_example x = rate->example;
-    if (x.length > 0) {
+    if (x.length > 0 && is_mostly_of_stalls(rate)) {
         const sim_ns start = sim_times(times_timeout(scenario), START_TIMEOUTS);
         x.kind = EXAMPLE_STALL;
         x.at = start > START_MIN ? rounded_up(start, SECOND) : START_MIN;

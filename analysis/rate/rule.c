@@ -20,6 +20,7 @@
 #define QUIET_PLAIN_LENGTH 0.5 /* while nothing suggests that they will show anything */
 /* An estimate can be off by this factor, so an early pass keeps that distance from the limit. */
 #define PASS_MARGIN 2.0
+#define PARTIAL_FACTOR 3.0 /* of the value; see rate_is_partial() */
 
 /* ---- The limit ------------------------------------------------------------------------------- */
 
@@ -77,6 +78,14 @@ static bool covers_recordings(const struct rate *rate)
 bool rate_is_proven(const struct rate *rate, struct rate_limit limit)
 {
     return rate_per_day(rate).high < limit.per_day && covers_recordings(rate);
+}
+
+bool rate_is_partial(const struct rate *rate)
+{
+    const double value = rate_per_day(rate).value;
+    const bool is_of_stalls = rate->extra.count > 0 && rate->other_count == 0;
+    return rate->has_other_causes && is_of_stalls && value < 1 / RATE_MONTH_DAYS
+           && estimate_poisson(0, rate->plain.days).high > PARTIAL_FACTOR * value;
 }
 
 bool rate_is_contradicted(const struct rate *rate, uint64_t count, uint64_t runs, double days)
@@ -149,7 +158,7 @@ static bool is_precise(const struct rate *rate)
     const bool is_in_doubt
         = rate->plain.count >= COUNT_FOR_DOUBT
           && rate_of_plain_runs(rate).value > DOUBT_FACTOR * rate_per_day(rate).value;
-    return rate_effective_count(rate) >= COUNT_FOR_VALUE && !is_in_doubt;
+    return rate_effective_count(rate) >= COUNT_FOR_VALUE && !is_in_doubt && !rate_is_partial(rate);
 }
 
 static bool fails_early(const struct rate *rate, struct rate_limit limit)

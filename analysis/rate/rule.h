@@ -65,6 +65,9 @@ enum rate_ruling rate_ruling(const struct rate *rate, struct rate_limit limit);
 bool rate_is_clearly_too_high(const struct rate *rate, struct rate_limit limit);
 /* Whether the whole interval lies below the limit. */
 bool rate_is_proven(const struct rate *rate, struct rate_limit limit);
+/* Whether the rate would pass by its stalls, but the plain runs could have missed far more false
+ * failovers of another likely cause. Its value alone would then mislead. */
+bool rate_is_partial(const struct rate *rate);
 /* Whether the user's own runs, with `days` in all, have far more false failovers than the rate
  * allows. These then follow faults that the estimate omits. */
 bool rate_is_contradicted(const struct rate *rate, uint64_t count, uint64_t runs, double days);

@@ -122,7 +122,8 @@ static void add_column(struct overview *o, struct overview_column column, enum s
     }
     if (!occurs && !stays)
         return;
-    memcpy(overview_add(o, column.heading, occurs ? column.need : NEED_ALL_CLEAR), column.cells,
+    const enum column_need need = occurs || column.is_of_estimate ? column.need : NEED_ALL_CLEAR;
+    memcpy(overview_add(o, column.heading, need), column.cells,
            o->row_count * sizeof *column.cells);
 }
 
@@ -168,7 +169,8 @@ void overview_add_problems(struct overview *o, bool has_usual)
         /* A variant is not less safe than those that cannot show the same problem. */
         const bool is_one_sided = mark == FAILURE_LOST_WRITES && v->measures_losses_unequally;
         const struct overview_column column
-            = {mark_words[mark].heading, NEED_ALWAYS, .cells = cells};
+            = {mark_words[mark].heading, NEED_ALWAYS, .cells = cells,
+               .is_of_estimate = mark == FAILURE_FALSE_FAILOVERS && v->has_rates};
         add_column(o, column, is_one_sided ? SEVERITY_DOUBT : failure_columns[k].severity,
                    has_usual && is_usual(v, mark));
     }
