@@ -222,6 +222,11 @@ void advice_add_grid(struct advice_lines *lines, struct advice_table *t,
     add_problems(&s);
     add_rates(&s);
     for (const struct value_line *line = values; line < values + value_count; line++) {
+        bool is_measured = false;
+        for (unsigned i = 0; i < candidate_count; i++)
+            is_measured |= line->cells[i].text[0] != '\0';
+        if (!is_measured)
+            continue;
         grid_add(s.grid, "%s", line->label);
         for (unsigned i = 0; i < candidate_count; i++)
             grid_add(s.grid, "%s", line->cells[i].text);

@@ -146,9 +146,15 @@ unsigned rule_rivals(struct advice_table *t, struct rival rivals[RIVALS_MAX])
         if (choice->adjustment_count > 1)
             rivals[count++] = judged(t, (struct rival){candidate_keeping(t, choice, ~(1u << i)),
                                                        .adjustment = adjustment});
-        if (shorter != NULL)
-            rivals[count++] = judged(t, (struct rival){candidate_with(t, choice, shorter),
-                                                       adjustment, .instead = shorter});
+        if (shorter == NULL)
+            continue;
+        const struct rival smaller = judged(
+            t, (struct rival){candidate_with(t, choice, shorter), adjustment, .instead = shorter});
+        /* If a smaller step is not enough, leaving it out is no open question. */
+        if (choice->adjustment_count > 1 && rival_is_open(&rivals[count - 1])
+            && smaller.loss == LOSS_TRIAL)
+            count--;
+        rivals[count++] = smaller;
     }
     if (t->undone != NULL) {
         rivals[count] = judged(t, (struct rival){t->undone, choice->adjustments[0],

@@ -82,6 +82,13 @@ static uint8_t main_cause(const struct adviser *a)
     return of_goals != 0 ? of_goals : of_worst;
 }
 
+/* The words of a rate are a whole clause, which does not fit into another one. */
+static const char *problem_name(struct advice_table *t, const struct finding *f)
+{
+    return f->column == COLUMN_RATE ? symptom_words(t, f->column, f->symptom)
+                                    : finding_words(t, f->column, f->symptom);
+}
+
 /* A fault that only another problem needs stands beside that problem. */
 static void add_blamed_faults(struct advice_lines *lines, struct adviser *a)
 {
@@ -93,8 +100,7 @@ static void add_blamed_faults(struct advice_lines *lines, struct adviser *a)
         if (f->standing != STANDING_ASKED || (a->blamed[i] & ~named) == 0)
             continue;
         advice_add_line(lines, "Cause",
-                        arena_format(&t->arena, "only for %s: %s",
-                                     finding_words(t, f->column, f->symptom),
+                        arena_format(&t->arena, "only for %s: %s", problem_name(t, f),
                                      faults_words(a, a->blamed[i] & ~named, true)));
         named |= a->blamed[i];
     }
@@ -231,8 +237,7 @@ static const char *addition_words(struct adviser *a, const struct addition *one)
     const struct finding *f = one->finding;
     const char *cost = one->only_outlasts ? "it only outlasts these faults"
                                           : candidate_cost(t, one->candidate, one->before);
-    const char *problem = f->column == COLUMN_RATE ? symptom_words(t, f->column, f->symptom)
-                                                   : finding_words(t, f->column, f->symptom);
+    const char *problem = problem_name(t, f);
     if (f->column == COLUMN_CHECK) /* it has no runs to count */
         problem = arena_format(&t->arena, "\"%s\"", problem);
     else

@@ -138,7 +138,12 @@ static bool try_repair(struct omissions *x, const struct finding *f, uint8_t bla
         return true;
     if (!try_without(x, f, defects, &repair))
         return false;
-    a->outlasts_repair |= repair.is_tested && needed_faults(&repair, 1) == 0;
+    /* A rate has a limit, so the share that remains says nothing. */
+    const struct cell *left = x->cells[0][defects];
+    const bool remains = f->column == COLUMN_RATE
+                             ? left != NULL && left->counts[f->symptom].failing > 0
+                             : needed_faults(&repair, 1) == 0;
+    a->outlasts_repair |= repair.is_tested && remains;
     return true;
 }
 

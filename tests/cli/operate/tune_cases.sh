@@ -90,3 +90,16 @@ is ruling no_cure
 # But longer outages are the price of any trade.
 tune "system: etcd, faults: [{every: exponential(20s), for: 'lognormal(2s, 1)', pause: leader}, {at: 1m, for: 1m, crash: leader}]"
 is ruling trade
+
+# A repair is enough if the rate then passes, even if over a third of it remains.
+echo "{system: patroni, patroni: {synchronous_mode: true}, cluster: {nodes: 3}, duration: 2m, hiccups: [
+    {pause: all, every: exponential(2h), for: 'lognormal(2s, 1)'}, {pause: store, every: exponential(6h), for: 'lognormal(2s, 0.8)'}]}" >a.yaml
+ends_with 0 tune a.yaml
+says 'eliminate the pauses of s1' && omits 'that alone'
+
+# If 5000 is too short, the present 2000 is no open question, although the budget has ended. Nor does the table have empty rows.
+echo "{system: redis_sentinel, redis_sentinel: {down-after-milliseconds: 2000, failover-timeout: 60000, quorum: 2}, cluster: {nodes: 3},
+    duration: 5m, network: {latency: 0.3ms..1ms}, hiccups: [{pause: all, every: exponential(15m), for: 'lognormal(300ms, 0.9)'}],
+    faults: [{at: 1m..2m, for: 2m, crash: leader}]}" >a.yaml
+ends_with 0 tune a.yaml
+says 'with only down-after-milliseconds 5000' 'only for false failovers:' && omits 'may be enough' 'downtime per run *$'
