@@ -150,7 +150,7 @@ unsigned rule_rivals(struct advice_table *t, struct rival rivals[RIVALS_MAX])
             continue;
         const struct rival smaller = judged(
             t, (struct rival){candidate_with(t, choice, shorter), adjustment, .instead = shorter});
-        /* If a smaller step is not enough, leaving it out is no open question. */
+        /* If a shorter value already fails, omitting the adjustment needs no trial. */
         if (choice->adjustment_count > 1 && rival_is_open(&rivals[count - 1])
             && smaller.loss == LOSS_TRIAL)
             count--;

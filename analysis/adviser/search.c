@@ -199,8 +199,8 @@ static bool confirm_new_problems(struct search *s, struct candidate *candidate, 
 
 /* ---- The best candidate ---------------------------------------------------------------------- */
 
-/* Then its whole estimate comes first, and probably saves the other stages. That holds for a
- * shorter timeout than one that is too short, and for an undecided look above the limit. */
+/* Whether the candidate shortens a timeout that is already too short, or a rough estimate is above
+ * the limit. The full estimate then comes first, because it probably saves the other stages. */
 static bool is_likely_too_short(const struct search *s, const struct candidate *candidate)
 {
     const struct advice_table *t = s->table;

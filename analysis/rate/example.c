@@ -81,7 +81,7 @@ static bool try_seeds(struct rate_example *x, const struct scenario *scenario,
     return good;
 }
 
-/* Each cause has its own days; see rate_per_day(). */
+/* Whether stalls cause at least half of the rate. Only the plain runs count the other causes. */
 static bool is_mostly_of_stalls(const struct rate *rate)
 {
     return 2 * (double) rate->other_count <= rate_per_day(rate).value * rate->plain.days;

@@ -65,8 +65,8 @@ enum rate_ruling rate_ruling(const struct rate *rate, struct rate_limit limit);
 bool rate_is_clearly_too_high(const struct rate *rate, struct rate_limit limit);
 /* Whether the whole interval lies below the limit. */
 bool rate_is_proven(const struct rate *rate, struct rate_limit limit);
-/* Whether the rate would pass by its stalls, but the plain runs could have missed far more false
- * failovers of another likely cause. Its value alone would then mislead. */
+/* Whether the value is below one a month, but counts only the false failovers after stalls,
+ * while the plain runs are too short to rule out far more from packet loss or another cause. */
 bool rate_is_partial(const struct rate *rate);
 /* Whether the user's own runs, with `days` in all, have far more false failovers than the rate
  * allows. These then follow faults that the estimate omits. */

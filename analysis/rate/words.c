@@ -51,21 +51,23 @@ struct phrase rate_cell(const struct rate *rate)
 {
     if (!has_value(rate) || rate->is_undisturbed)
         return phrase_format("%s", rate->is_undisturbed ? "none" : "-");
-    const bool is_bound = rate_count(rate) == 0 || rate_is_partial(rate);
-    const struct amount a = is_bound ? upper_end_of(rate) : value_of(rate);
-    return phrase_format("%s%s/%s", is_bound ? "<" : "", a.number.text, a.period);
+    const struct amount a = value_of(rate);
+    const char *sign = rate_is_partial(rate) ? "≥" : "";
+    return phrase_format("%s%s/%s", rate_count(rate) == 0 ? "<" : sign, a.number.text, a.period);
+}
+
+static const char *or_more(const struct rate *rate)
+{
+    return rate_is_partial(rate) ? " or more" : "";
 }
 
 struct phrase rate_words(const struct rate *rate)
 {
     if (!has_value(rate) || rate->is_undisturbed)
         return phrase_format("%s", rate->is_undisturbed ? "none" : "an unknown number");
-    const struct amount a = value_of(rate), high = upper_end_of(rate);
-    if (rate_is_partial(rate))
-        return phrase_format("between %s a %s and %s a %s", a.number.text, a.period,
-                             high.number.text, high.period);
-    return phrase_format("%s%s a %s", rate_count(rate) == 0 ? "none seen, so under " : "",
-                         a.number.text, a.period);
+    const struct amount a = value_of(rate);
+    return phrase_format("%s%s a %s%s", rate_count(rate) == 0 ? "none seen, so under " : "",
+                         a.number.text, a.period, or_more(rate));
 }
 
 struct phrase rate_words_with_noun(const struct rate *rate)
@@ -73,12 +75,9 @@ struct phrase rate_words_with_noun(const struct rate *rate)
     if (!has_value(rate) || rate->is_undisturbed)
         return phrase_format("%s", rate->is_undisturbed ? "no false failovers"
                                                         : "an unknown number of false failovers");
-    const struct amount a = value_of(rate), high = upper_end_of(rate);
-    if (rate_is_partial(rate))
-        return phrase_format("between %s false failover%s a %s and %s a %s", a.number.text,
-                             a.is_one ? "" : "s", a.period, high.number.text, high.period);
-    return phrase_format("%s%s false failover%s a %s", rate_count(rate) == 0 ? "under " : "",
-                         a.number.text, a.is_one ? "" : "s", a.period);
+    const struct amount a = value_of(rate);
+    return phrase_format("%s%s false failover%s a %s%s", rate_count(rate) == 0 ? "under " : "",
+                         a.number.text, a.is_one ? "" : "s", a.period, or_more(rate));
 }
 
 struct phrase rate_limit_words(struct rate_limit limit)
@@ -132,7 +131,7 @@ const char *rate_lack_words(struct arena *arena, const struct rate *rate, struct
                             days_words(rate->plain.days).text,
                             days_words(rate->recorded_days).text);
     const struct amount high = upper_end_of(rate);
-    if (rate_count(rate) == 0 || rate_is_partial(rate) || !limit.is_objective)
+    if (rate_count(rate) == 0 || !limit.is_objective)
         return arena_format(
             arena, "the estimate can only show that there are under %s false failovers a %s",
             high.number.text, high.period);

@@ -8,11 +8,11 @@
 #include "analysis/rate/rule.h"
 #include "scenarios/language/text/arena.h"
 
-/* For a cell: "19/day", "2/month"; without a false failover, or if rate_is_partial(), the upper end
- * "<5/year". "none" if the scenario is undisturbed, and "-" if the rate is unknown. */
+/* For a cell: "19/day", "2/month"; without a false failover, the upper end "<5/year". "none" if the
+ * scenario is undisturbed, and "-" if the rate is unknown. "≥5/year" if rate_is_partial(). */
 struct phrase rate_cell(const struct rate *rate);
 /* For a sentence: "19 a day", or with the noun "19 false failovers a day". Without a false
- * failover: "none seen, so under 5 a year". If partial: "between 1 a year and 2 a month". */
+ * failover: "none seen, so under 5 a year". If rate_is_partial(): "5 a year or more". */
 struct phrase rate_words(const struct rate *rate);
 struct phrase rate_words_with_noun(const struct rate *rate);
 /* "1 a month" */

@@ -138,7 +138,7 @@ static bool try_repair(struct omissions *x, const struct finding *f, uint8_t bla
         return true;
     if (!try_without(x, f, defects, &repair))
         return false;
-    /* A rate has a limit, so the share that remains says nothing. */
+    /* A rate is fixed once it is below the limit, however little it has fallen. */
     const struct cell *left = x->cells[0][defects];
     const bool remains = f->column == COLUMN_RATE
                              ? left != NULL && left->counts[f->symptom].failing > 0

@@ -186,7 +186,7 @@ rate=$(json 'scenarios[0].objectives[0].estimate')
 judged failed --set 'faults=[{at: 1m, for: 5m, loss: 70%}]' --set duration=10m
 is 'scenarios[0].objectives[0].estimate' "$rate"
 
-# ---- A rate of the stalls alone is no value, if lost packets could cause far more ----
+# ---- A rate of the stalls alone is a lower bound, if lost packets could cause far more ----
 cat >vip.yaml <<'YAML'
 system: keepalived
 cluster: {nodes: 2, priorities: {n1: 150, n2: 100}}
@@ -195,7 +195,7 @@ network: {loss: 1%}
 hiccups: [{pause: all, every: "exponential(1h)", for: "lognormal(300ms, 0.9)"}]
 YAML
 ends_with 0 sweep vip.yaml --runs 2 --vary keepalived.advert_int=3,4
-matches '^ *4 .* <[0-9]+/month' # three lost advertisements in a row give 8 a year, and the stalls 0.3
+matches '^ *4 .* ≥0.3/year' # three lost advertisements in a row give 8 a year, and the stalls 0.3
 
 # ---- If lost packets cause most false failovers, the example shows these ----
 ends_with 0 sweep vip.yaml --runs 2 --vary keepalived.advert_int=4,6 --set network.loss=2% --replace --json
