@@ -38,7 +38,10 @@ static void add_setting(const struct shown *s, const char *key)
     const char *own = setting_of_owner(scenario, key), *name = own != NULL ? own : key;
     struct tune_setting now;
     const bool is_known = tune_setting_read(&now, scenario, name) && *now.written != '\0';
-    const bool is_derived = is_known && now.kind == TUNE_DURATION && now.present.min == 0;
+    /* For an option that `failure_timeout` sets, `now` is that key. */
+    const bool is_derived
+        = is_known
+          && ((now.kind == TUNE_DURATION && now.present.min == 0) || strcmp(now.name, name) != 0);
     grid_add(s->grid, "%s", name);
     for (unsigned i = 0; i < s->count; i++) {
         const char *value = fix_changes_value(&s->candidates[i]->changes, key);

@@ -103,3 +103,9 @@ echo "{system: redis_sentinel, redis_sentinel: {down-after-milliseconds: 2000, f
     faults: [{at: 1m..2m, for: 2m, crash: leader}]}" >a.yaml
 ends_with 0 tune a.yaml
 says 'with only down-after-milliseconds 5000' 'only for false failovers:' && omits 'may be enough' 'downtime per run *$'
+
+# The present heartbeat follows from `failure_timeout`, and is not as long.
+echo "{algorithm: raft, raft: {pre_vote: true, check_quorum: true}, failure_timeout: 2s, duration: 2m, cluster: {nodes: 3},
+    network: {loss: 1%}, hiccups: [{pause: all, every: exponential(1h), for: 'lognormal(500ms, 0.7)'}]}" >a.yaml
+ends_with 0 tune a.yaml
+matches '^ *heartbeat_interval +unchanged +400ms' '^ *failure_timeout +2s '
