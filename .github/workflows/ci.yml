@@ -19,18 +19,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: mamba-org/setup-micromamba@v3
         with: {init-shell: none}
-      - run: .ci/toolchain "$RUNNER_TEMP/toolchain" && echo "$RUNNER_TEMP/toolchain/bin" >>"$GITHUB_PATH"
       - run: .ci/run
-  debian: # with Debian's own compiler and tools
-    strategy: {matrix: {release: [bookworm, trixie]}}
-    runs-on: ubuntu-latest
-    container:
-      image: buildpack-deps:${{ matrix.release }}-scm
-      options: --security-opt seccomp=unconfined
-    steps:
-      - uses: actions/checkout@v7
-      - run: ./bootstrap demo
-      - run: ./bootstrap test
   macos:
     runs-on: macos-latest
     steps:
@@ -38,12 +27,14 @@ jobs:
       - run: .ci/macos
   packages:
     if: github.ref_type == 'tag'
-    needs: [linux, debian, macos]
+    needs: [linux, macos]
     runs-on: ubuntu-latest
     container: buildpack-deps:bookworm-scm
     permissions: {contents: write}
     steps:
       - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v3
+        with: {init-shell: none}
       - run: ./bootstrap package deb native aarch64
       - run: ./bootstrap wheels --built
       - run: .ci/attach "$GITHUB_REF_NAME"

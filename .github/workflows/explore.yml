@@ -18,7 +18,6 @@ jobs:
       - uses: actions/checkout@v7
       - uses: mamba-org/setup-micromamba@v3
         with: {init-shell: none}
-      - run: .ci/toolchain "$RUNNER_TEMP/toolchain" && echo "$RUNNER_TEMP/toolchain/bin" >>"$GITHUB_PATH"
       - run: ./bootstrap explore 240
       - name: Show the failures
         run: |
