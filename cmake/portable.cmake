@@ -28,9 +28,13 @@ conclave_link_system_archive(ZLIB z /usr/share/doc/zlib1g-dev/copyright)
 
 # The system's libfyaml.a contains code under the GPL.
 set(fyaml ${CMAKE_CURRENT_BINARY_DIR}/fyaml)
+set(compiler ${CMAKE_C_COMPILER})
+if(CMAKE_C_COMPILER_TARGET)
+  list(APPEND compiler ${CMAKE_C_COMPILE_OPTIONS_TARGET}${CMAKE_C_COMPILER_TARGET})
+endif()
 message(STATUS "Conclave: building libfyaml")
 execute_process(COMMAND bash ${CMAKE_CURRENT_LIST_DIR}/libfyaml/build ${CONCLAVE_FYAML_DOWNLOAD} ${fyaml} ${CMAKE_AR}
-  ${CMAKE_C_COMPILER} -O2 -fPIE -fstack-protector-strong -D_FORTIFY_SOURCE=2 -DHAVE_QSORT_R=1 COMMAND_ERROR_IS_FATAL ANY)
+  ${compiler} -O2 -fPIE -fstack-protector-strong -D_FORTIFY_SOURCE=2 -DHAVE_QSORT_R=1 COMMAND_ERROR_IS_FATAL ANY)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS cmake/libfyaml/build cmake/libfyaml/fy-list.h)
 conclave_link_archive(FYAML ${fyaml}/libfyaml.a)
 install(DIRECTORY ${fyaml}/licences DESTINATION ${CMAKE_INSTALL_DOCDIR})

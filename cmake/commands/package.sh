@@ -2,7 +2,7 @@
 # package [--no-playground] [KIND…]: build wheels, archives and a Debian package
 # The result is in build/packages. The same commit gives the same bytes. Without a KIND, it builds all that this machine can.
 #   `native'   a wheel and an archive for this machine; built on Debian 12, they need only glibc 2.34
-#   `aarch64'  the same for Linux on Arm, by cross-compiling on Debian
+#   `aarch64'  the same for Linux on Arm, by cross-compiling with clang on Debian
 #   `deb'      the Debian package, which uses the system's libraries
 # --no-playground leaves out the page of `conclave playground', which needs clang and npm.
 source cmake/commands/library
@@ -11,7 +11,7 @@ CONCLAVE_CACHE= # ccache changes the paths that the program contains
 work=build-package out=build/packages fyaml=$PWD/build-playground/yaml
 libraries='sqlite3:sqlite3:libsqlite3-dev libutf8proc:utf8proc:libutf8proc-dev libpcre2-8:pcre2-8:libpcre2-dev zlib:z:zlib1g-dev'
 deb_packages=("dpkg-dev:the Debian package" "file:the Debian package")
-cross_packages=("gcc-aarch64-linux-gnu:the packages for Arm" "libc6-dev-arm64-cross:the packages for Arm"
+cross_packages=({clang-22,lld-22,llvm-22,{libc6,libgcc-12}-dev-arm64-cross}":the packages for Arm"
     "qemu-user-static:the manual pages of the packages for Arm")
 
 kinds=' ' playground=true chosen=true
@@ -58,7 +58,8 @@ build_for_arm() {
     PKG_CONFIG_PATH='' PKG_CONFIG_LIBDIR=$root/usr/lib/$tuple/pkgconfig PKG_CONFIG_SYSROOT_DIR=$root \
         PKG_CONFIG_ALLOW_SYSTEM_CFLAGS=1 PKG_CONFIG_ALLOW_SYSTEM_LIBS=1 \
         configure_release $work/aarch64 "${options[@]}" -DCONCLAVE_PORTABLE=ON -DCONCLAVE_WERROR=OFF \
-        -DCMAKE_SYSTEM_NAME=Linux -DCMAKE_SYSTEM_PROCESSOR=aarch64 -DCMAKE_C_COMPILER=$tuple-gcc \
+        -DCMAKE_SYSTEM_NAME=Linux -DCMAKE_SYSTEM_PROCESSOR=aarch64 -DCMAKE_C_COMPILER=clang-22 \
+        -DCMAKE_C_COMPILER_TARGET=$tuple -DCMAKE_{EXE,SHARED,MODULE}_LINKER_FLAGS=-fuse-ld=lld \
         "-DCMAKE_CROSSCOMPILING_EMULATOR=qemu-aarch64-static;-L;/usr/$tuple"
     cmake --build $work/aarch64 >&2
 }
