@@ -38,7 +38,7 @@ static const struct message_kind messages[HEALTH_MESSAGE_COUNT] = {
 };
 
 static const char *const timers[] = {"check"};
-_Static_assert(sizeof timers / sizeof *timers == HEALTH_TIMER_CHECK + 1, "each timer has a name");
+static_assert(sizeof timers / sizeof *timers == HEALTH_TIMER_CHECK + 1, "each timer has a name");
 
 static void send_to_all(struct health_check_state *s, struct node *self, unsigned kind,
                         const void *body)

@@ -42,8 +42,8 @@ static const struct message_kind messages[MANUAL_MESSAGE_COUNT] = {
 };
 
 static const char *const timers[] = {"check", "reaction"};
-_Static_assert(sizeof timers / sizeof *timers == MANUAL_TIMER_REACTION + 1, "each has a name");
-_Static_assert(sizeof(struct manual_durable) % 8 == 0, "durable states lie side by side");
+static_assert(sizeof timers / sizeof *timers == MANUAL_TIMER_REACTION + 1, "each has a name");
+static_assert(sizeof(struct manual_durable) % 8 == 0, "durable states lie side by side");
 
 /* ---- The operator ---------------------------------------------------------------------------- */
 

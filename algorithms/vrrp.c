@@ -71,7 +71,7 @@ static const struct message_kind messages[VRRP_MESSAGE_COUNT] = {
 };
 
 static const char *const timers[] = {"master down", "advertisement", "script"};
-_Static_assert(sizeof timers / sizeof *timers == VRRP_TIMER_COUNT, "each timer has a name");
+static_assert(sizeof timers / sizeof *timers == VRRP_TIMER_COUNT, "each timer has a name");
 
 /* ---- Timers ---------------------------------------------------------------------------------- */
 

@@ -63,7 +63,7 @@ static const struct message_kind messages[BLE_MESSAGE_COUNT] = {
 };
 
 static const char *const timers[] = {"round"};
-_Static_assert(sizeof timers / sizeof *timers == BLE_TIMER_ROUND + 1, "each timer has a name");
+static_assert(sizeof timers / sizeof *timers == BLE_TIMER_ROUND + 1, "each timer has a name");
 
 static const struct ble_rule *rule_of(const struct ble *b)
 {

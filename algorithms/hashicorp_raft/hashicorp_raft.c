@@ -21,7 +21,7 @@
 #define STALL_POLL (10 * MILLISECOND) /* of this model: no event tells that a stall has ended */
 
 static const char *const timers[] = {"election", "heartbeat", "lease", "restart", "drain"};
-_Static_assert(sizeof timers / sizeof *timers == HASHICORP_TIMER_COUNT, "each timer has a name");
+static_assert(sizeof timers / sizeof *timers == HASHICORP_TIMER_COUNT, "each timer has a name");
 
 /* ---- Followers ------------------------------------------------------------------------------- */
 

@@ -156,8 +156,8 @@ static const struct message_kind messages[HIERARCHICAL_MESSAGE_COUNT] = {
 };
 
 static const char *const timers[] = {"regional", "global", "quorum", "gather"};
-_Static_assert(sizeof timers / sizeof *timers == HIERARCHICAL_TIMER_COUNT, "each has a name");
-_Static_assert(sizeof(struct hierarchical_durable) % 8 == 0, "the guest's part follows");
+static_assert(sizeof timers / sizeof *timers == HIERARCHICAL_TIMER_COUNT, "each has a name");
+static_assert(sizeof(struct hierarchical_durable) % 8 == 0, "the guest's part follows");
 
 /* ---- Regions --------------------------------------------------------------------------------- */
 

@@ -29,8 +29,8 @@
 #include "algorithms/invitation/invitation.h"
 
 static const char *const timers[] = {"check", "watch", "merge", "answer", "members"};
-_Static_assert(sizeof timers / sizeof *timers == INVITATION_TIMER_MEMBERS + 1, "each has a name");
-_Static_assert(sizeof(struct invitation_durable) % 8 == 0, "durable states lie side by side");
+static_assert(sizeof timers / sizeof *timers == INVITATION_TIMER_MEMBERS + 1, "each has a name");
+static_assert(sizeof(struct invitation_durable) % 8 == 0, "durable states lie side by side");
 
 /* ---- Groups ---------------------------------------------------------------------------------- */
 

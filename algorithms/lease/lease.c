@@ -360,9 +360,9 @@ static const char *const timers[] = {[TIMER_RETRY] = "retry",
                                      [TIMER_DEADLINE] = "renew deadline",
                                      [TIMER_STORE_ELECTION] = "store election",
                                      [TIMER_STORE_HEARTBEAT] = "store heartbeat"};
-_Static_assert(sizeof timers / sizeof *timers == LEASE_TIMER_COUNT, "each timer has a name");
-_Static_assert(sizeof messages / sizeof *messages == LEASE_MESSAGE_COUNT, "each has a row");
-_Static_assert(sizeof(struct replica_durable) % 8 == 0, "durable states lie side by side");
+static_assert(sizeof timers / sizeof *timers == LEASE_TIMER_COUNT, "each timer has a name");
+static_assert(sizeof messages / sizeof *messages == LEASE_MESSAGE_COUNT, "each has a row");
+static_assert(sizeof(struct replica_durable) % 8 == 0, "durable states lie side by side");
 
 static const char elector_source[] = "Kubernetes client-go 0.34, tools/leaderelection";
 

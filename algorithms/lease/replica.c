@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-_Static_assert(sizeof(struct lease_object) <= OBJECT_SIZE_MAX, "the store has room");
-_Static_assert(sizeof(struct lease_response) <= OBJECT_SIZE_MAX, "the store has room");
+static_assert(sizeof(struct lease_object) <= OBJECT_SIZE_MAX, "the store has room");
+static_assert(sizeof(struct lease_response) <= OBJECT_SIZE_MAX, "the store has room");
 
 static void persist(struct replica *raft, struct node *self)
 {

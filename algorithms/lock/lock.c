@@ -377,9 +377,9 @@ static const char *const timers[] = {
     [LOCK_TIMER_HALF_OPEN] = "half-open connection",
     [LOCK_TIMER_WATCH] = "watch",
 };
-_Static_assert(sizeof timers / sizeof *timers == LOCK_TIMER_COUNT, "each timer has a name");
-_Static_assert(sizeof messages / sizeof *messages == LOCK_MESSAGE_COUNT, "each has a row");
-_Static_assert(sizeof(struct lock_durable) % 8 == 0, "durable states lie side by side");
+static_assert(sizeof timers / sizeof *timers == LOCK_TIMER_COUNT, "each timer has a name");
+static_assert(sizeof messages / sizeof *messages == LOCK_MESSAGE_COUNT, "each has a row");
+static_assert(sizeof(struct lock_durable) % 8 == 0, "durable states lie side by side");
 
 /* 0 if there is no deadline or no expiry to compare. */
 static sim_ns holder_acts_for(const void *config)

@@ -8,7 +8,7 @@ struct reply {
     struct lock_answer answer;
     enum lock_message kind;
 };
-_Static_assert(sizeof(struct reply) <= OBJECT_SIZE_MAX, "the shared store keeps it");
+static_assert(sizeof(struct reply) <= OBJECT_SIZE_MAX, "the shared store keeps it");
 
 static struct lock_store *store_of(struct replica *raft)
 {

@@ -18,7 +18,7 @@ struct stored_lock {
     bool watched;
     bool relayed; /* some clients listen only to their own server */
 };
-_Static_assert(sizeof(struct stored_lock) <= OBJECT_SIZE_MAX, "the shared store replicates it");
+static_assert(sizeof(struct stored_lock) <= OBJECT_SIZE_MAX, "the shared store replicates it");
 
 struct lock_append {
     uint64_t term, index;

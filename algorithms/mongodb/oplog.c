@@ -131,7 +131,7 @@ void mongodb_fetch_again(struct mongodb *m, struct node *self)
 
 /* ---- Positions ------------------------------------------------------------------------------- */
 
-_Static_assert(MONGODB_MEMBERS_MAX <= 64, "alive() needs one bit for each member");
+static_assert(MONGODB_MEMBERS_MAX <= 64, "alive() needs one bit for each member");
 static uint64_t alive(const struct mongodb *m, const struct node *self)
 {
     const sim_ns since = node_monotonic(self) - m->config->election_timeout;

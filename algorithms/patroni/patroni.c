@@ -158,8 +158,8 @@ static const struct message_kind messages[PATRONI_MESSAGE_COUNT] = {
 static const char *const timers[]
     = {"loop",           "request",        "ask", "replication", "shutdown", "standby", "leases",
        "store election", "store heartbeat"};
-_Static_assert(sizeof timers / sizeof *timers == PATRONI_TIMER_COUNT, "each has a name");
-_Static_assert(sizeof(struct patroni_durable) % 8 == 0, "durable states lie side by side");
+static_assert(sizeof timers / sizeof *timers == PATRONI_TIMER_COUNT, "each has a name");
+static_assert(sizeof(struct patroni_durable) % 8 == 0, "durable states lie side by side");
 
 struct patroni_node {
     bool is_store;

@@ -7,7 +7,7 @@
 
 #define LEASE_CHECK (500 * MILLISECOND) /* lessor.go: how often etcd looks for expired leases */
 
-_Static_assert(sizeof(struct patroni_forward_reply) <= OBJECT_SIZE_MAX, "the store has room");
+static_assert(sizeof(struct patroni_forward_reply) <= OBJECT_SIZE_MAX, "the store has room");
 
 /* `via`: the node of the store that the member has asked. Without an answer, members ask again. */
 static void deliver(struct node *self, node_id via, const void *bytes, bool committed)

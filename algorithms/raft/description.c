@@ -120,7 +120,7 @@ static const struct field options[] = {
 };
 
 static const char *const timers[] = {"election", "heartbeat", "tick", "disk", "streams"};
-_Static_assert(sizeof timers / sizeof *timers == RAFT_TIMER_COUNT, "each timer has a name");
+static_assert(sizeof timers / sizeof *timers == RAFT_TIMER_COUNT, "each timer has a name");
 
 static size_t state_size(const void *config, unsigned nodes)
 {

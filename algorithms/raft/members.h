@@ -61,8 +61,8 @@ struct raft_members {
         sim_ns since; /* it is connected without a break; SIM_FOREVER: the connection has closed */
     } contacts[CHANGING_NODES_MAX];
 };
-_Static_assert(offsetof(struct raft, durable) + sizeof(struct raft_durable) == sizeof(struct raft),
-               "the configurations continue the durable state");
+static_assert(offsetof(struct raft, durable) + sizeof(struct raft_durable) == sizeof(struct raft),
+              "the configurations continue the durable state");
 
 static inline const struct raft_members *raft_members_seen(const struct raft *r)
 {

@@ -3,7 +3,7 @@
 
 /* raft_on_message() reads the term before it looks at the kind of a message. */
 #define TERM_COMES_FIRST(type)                                                                     \
-    _Static_assert(offsetof(struct type, term) == 0, #type " does not begin with its term")
+    static_assert(offsetof(struct type, term) == 0, #type " does not begin with its term")
 TERM_COMES_FIRST(request_vote);
 TERM_COMES_FIRST(vote_response);
 TERM_COMES_FIRST(append_entries);

@@ -122,8 +122,8 @@ static const struct message_kind messages[REDIS_SENTINEL_MESSAGE_COUNT] = {
 };
 
 static const char *const timers[] = {"replication", "tick"};
-_Static_assert(sizeof timers / sizeof *timers == SENTINEL_TIMER_TICK + 1, "each has a name");
-_Static_assert(sizeof(union redis_sentinel_durable) % 8 == 0, "durable states lie side by side");
+static_assert(sizeof timers / sizeof *timers == SENTINEL_TIMER_TICK + 1, "each has a name");
+static_assert(sizeof(union redis_sentinel_durable) % 8 == 0, "durable states lie side by side");
 
 struct redis_sentinel_node {
     bool is_sentinel;
@@ -144,7 +144,7 @@ static size_t state_size(const void *config, unsigned nodes)
 static size_t workspace_size(const void *config, unsigned nodes)
 {
     const struct redis_sentinel_config *c = config;
-    _Static_assert(sizeof(struct lagging_replica) <= sizeof(struct sentinel_instance), "fits");
+    static_assert(sizeof(struct lagging_replica) <= sizeof(struct sentinel_instance), "fits");
     return ((size_t) nodes + c->sentinels) * sizeof(struct sentinel_instance);
 }
 

@@ -516,9 +516,9 @@ static const struct message_kind messages[] = {
 };
 
 static const char *const timers[] = {"hop of Election", RING_TIMERS};
-_Static_assert(sizeof timers / sizeof *timers == TIMER_ELECTION + 1, "each timer has a name");
-_Static_assert(sizeof messages / sizeof *messages == RESIGNATION + 1, "each message has a row");
-_Static_assert(sizeof(struct ring_durable) % 8 == 0, "durable states lie side by side");
+static_assert(sizeof timers / sizeof *timers == TIMER_ELECTION + 1, "each timer has a name");
+static_assert(sizeof messages / sizeof *messages == RESIGNATION + 1, "each message has a row");
+static_assert(sizeof(struct ring_durable) % 8 == 0, "durable states lie side by side");
 
 static const struct timer_words timer_words[] = {
     {.timer = "detection", .detects = true},

@@ -14,7 +14,7 @@ const char *dynatune_check(const struct dynatune_options *o, const char **option
     return NULL;
 }
 
-_Static_assert(sizeof(uint64_t) == sizeof(sim_ns), "samples and arrival bits share their memory");
+static_assert(sizeof(uint64_t) == sizeof(sim_ns), "samples and arrival bits share their memory");
 static uint32_t words(uint32_t bits)
 {
     return (bits + 63) / 64;

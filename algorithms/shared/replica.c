@@ -3,7 +3,7 @@
 
 const char *replica_check_count(bool replicated, unsigned nodes)
 {
-    _Static_assert(REPLICAS_MAX == 32, "the message names the limit");
+    static_assert(REPLICAS_MAX == 32, "the message names the limit");
     if (!replicated && nodes != 1)
         return "a single store has one node; use `store: replicated` for more";
     return nodes > REPLICAS_MAX ? "a replicated store has at most 32 nodes" : NULL;

@@ -40,7 +40,7 @@ struct replica {
     node_id leader;
     uint32_t votes; /* one bit for each replica that voted for this one */
 };
-_Static_assert(REPLICAS_MAX <= 32, "`votes` needs one bit for each replica");
+static_assert(REPLICAS_MAX <= 32, "`votes` needs one bit for each replica");
 
 /* What is wrong with a store of this many nodes, as check() of an algorithm says it; or NULL. */
 const char *replica_check_count(bool replicated, unsigned nodes);

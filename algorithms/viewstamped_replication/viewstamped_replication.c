@@ -25,7 +25,7 @@
 
 /* on_message() reads the view before it looks at the kind of a message. */
 #define VIEW_COMES_FIRST(type)                                                                     \
-    _Static_assert(offsetof(struct type, view) == 0, #type " does not begin with its view")
+    static_assert(offsetof(struct type, view) == 0, #type " does not begin with its view")
 VIEW_COMES_FIRST(vr_view);
 VIEW_COMES_FIRST(vr_timed_commit);
 VIEW_COMES_FIRST(vr_commit_ok);
@@ -70,7 +70,7 @@ static const struct message_kind messages[VR_MESSAGE_COUNT] = {
 };
 
 static const char *const timers[] = {"commit", "view_change", "recovery"};
-_Static_assert(sizeof timers / sizeof *timers == VR_TIMER_RECOVERY + 1, "each timer has a name");
+static_assert(sizeof timers / sizeof *timers == VR_TIMER_RECOVERY + 1, "each timer has a name");
 
 node_id vr_primary_of(const struct vr *v, uint64_t view)
 {

@@ -1,6 +1,5 @@
 #include "analysis/base/array.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "analysis/base/memory.h"

@@ -7,7 +7,6 @@
 #ifndef CONCLAVE_BASE_CHECK_LIST_H
 #define CONCLAVE_BASE_CHECK_LIST_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "scenarios/language/text/arena.h"

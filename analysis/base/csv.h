@@ -2,7 +2,6 @@
 #ifndef CONCLAVE_BASE_CSV_H
 #define CONCLAVE_BASE_CSV_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 /* Writes a text in quotes (RFC 4180), on one line. A spreadsheet takes a cell that begins with one

@@ -3,8 +3,6 @@
 #ifndef CONCLAVE_BASE_FAILURE_H
 #define CONCLAVE_BASE_FAILURE_H
 
-#include <stdbool.h>
-
 /* All zero means no failure. `user`: it is a user error (exit status 2). Else the machine
  * failed (exit status 3). */
 struct failure {

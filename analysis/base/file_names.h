@@ -2,8 +2,6 @@
 #ifndef CONCLAVE_BASE_FILE_NAMES_H
 #define CONCLAVE_BASE_FILE_NAMES_H
 
-#include <stdbool.h>
-
 /* Follows symbolic links. */
 bool file_name_is_folder(const char *path);
 /* Whether it ends in ".yaml" or ".yml". The file need not exist. */

@@ -1,7 +1,6 @@
 #include "analysis/base/grid.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "analysis/base/array.h"

@@ -9,7 +9,6 @@
 #ifndef CONCLAVE_BASE_GRID_H
 #define CONCLAVE_BASE_GRID_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 

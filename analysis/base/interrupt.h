@@ -3,8 +3,6 @@
 #ifndef CONCLAVE_BASE_INTERRUPT_H
 #define CONCLAVE_BASE_INTERRUPT_H
 
-#include <stdbool.h>
-
 /* After this call, the first signal only sets the flag of interrupt_came(). */
 void interrupt_catch(void);
 bool interrupt_came(void);

@@ -2,7 +2,6 @@
 #ifndef CONCLAVE_BASE_JSON_H
 #define CONCLAVE_BASE_JSON_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

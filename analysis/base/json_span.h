@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_BASE_JSON_SPAN_H
 #define CONCLAVE_BASE_JSON_SPAN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 #ifndef CONCLAVE_BASE_JUNIT_H
 #define CONCLAVE_BASE_JUNIT_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "scenarios/language/text/arena.h"

@@ -1,6 +1,5 @@
 #include "analysis/base/latex_text.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

@@ -8,7 +8,7 @@
 /* Prints the line on standard error, removes all leftovers, and exits with status 3. It allocates
  * nothing, and only the first of several threads acts. SQLite undoes an open transaction when the
  * database is next used. */
-_Noreturn void leftovers_exit(const char *line);
+[[noreturn]] void leftovers_exit(const char *line);
 
 /* Opens a new file to write and read; a signal that ends the program removes it, too. The path must
  * stay valid until leftovers_forget_file(). Returns the descriptor, or -1 and errno. */

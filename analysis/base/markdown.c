@@ -1,7 +1,6 @@
 #include "analysis/base/markdown.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <string.h>
 
 /* An underscore inside a word, as in pre_vote, is no emphasis. */

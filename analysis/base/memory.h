@@ -9,7 +9,7 @@
 /* Gives arenas and the scenario language that reaction, too. main() calls it first. */
 void memory_watch(void);
 
-_Noreturn void memory_is_out(void);
+[[noreturn]] void memory_is_out(void);
 
 /* The caller frees the results. They are valid addresses, even for a count of 0. */
 

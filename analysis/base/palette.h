@@ -2,7 +2,6 @@
 #ifndef CONCLAVE_BASE_PALETTE_H
 #define CONCLAVE_BASE_PALETTE_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 /* Escape codes, or empty texts. `plain` ends each of the others. */

@@ -2,7 +2,6 @@
 #include "analysis/base/program_path.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,5 @@
 #include "analysis/base/shell.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "scenarios/language/text/characters.h"

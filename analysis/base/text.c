@@ -1,7 +1,6 @@
 #include "analysis/base/text.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

@@ -6,7 +6,6 @@
 #ifndef CONCLAVE_BASE_TEXT_H
 #define CONCLAVE_BASE_TEXT_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 /* The columns that a terminal needs for a UTF-8 text. Codes for colours need none. */

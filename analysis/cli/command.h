@@ -4,7 +4,6 @@
 #ifndef CONCLAVE_CLI_COMMAND_H
 #define CONCLAVE_CLI_COMMAND_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

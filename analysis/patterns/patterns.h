@@ -98,7 +98,7 @@ enum line_kind { LINE_KINDS(LINE_KIND_ID) LINE_KIND_COUNT };
 
 /* Sets of kinds: KIND(STARTS) | KIND(STOPS) */
 #define KIND(id) (UINT64_C(1) << LINE_##id)
-_Static_assert(LINE_ACTION <= 64, "a set has 64 bits; the kinds from ACTION on are in no set");
+static_assert(LINE_ACTION <= 64, "a set has 64 bits; the kinds from ACTION on are in no set");
 
 struct line_kind_info {
     const char *key;

@@ -10,20 +10,20 @@ struct scene_flight { /* of a message to another node */
     double sent, end; /* INFINITY: the message never arrives */
     uint32_t from, to, kind, is_lost;
 };
-_Static_assert(sizeof(struct scene_flight) == 32, "the page knows this size");
+static_assert(sizeof(struct scene_flight) == 32, "the page knows this size");
 
 struct scene_vote {
     double at;
     uint32_t voter, candidate, term, unused;
 };
-_Static_assert(sizeof(struct scene_vote) == 24, "the page knows this size");
+static_assert(sizeof(struct scene_vote) == 24, "the page knows this size");
 
 struct scene_write { /* of the workload, when the guard has accepted or refused it */
     double at;
     uint32_t node;
     uint16_t is_accepted, is_stale; /* stale: accepted, although a newer leader exists */
 };
-_Static_assert(sizeof(struct scene_write) == 16, "the page knows this size");
+static_assert(sizeof(struct scene_write) == 16, "the page knows this size");
 
 /* Why a leader is not usable, by the rules of the metric `availability`. */
 enum scene_obstacle {
@@ -50,13 +50,13 @@ struct scene_state { /* of a node from `at` on */
     uint32_t obstacle;
     uint16_t serves, standing; /* serves: clients take the node for a leader */
 };
-_Static_assert(sizeof(struct scene_state) == 56, "the page knows this size");
+static_assert(sizeof(struct scene_state) == 56, "the page knows this size");
 
 struct scene_link { /* of the messages from one node to another, from `at` on */
     double at;
     uint32_t from, to, is_cut, is_held;
 };
-_Static_assert(sizeof(struct scene_link) == 24, "the page knows this size");
+static_assert(sizeof(struct scene_link) == 24, "the page knows this size");
 
 #define SCENE_TIMES_MAX 1000000u /* later records are not kept */
 #define SCENE_NO_FLIGHT UINT32_MAX

@@ -6,7 +6,6 @@
 #ifndef CONCLAVE_PLOT_CHART_H
 #define CONCLAVE_PLOT_CHART_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>

@@ -251,7 +251,7 @@ static void shrink_diamonds(char *picture, size_t size)
 {
     static const char turned[] = "id='gpPt11' stroke='currentColor' transform='rotate(45)'";
     static const char shrunk[] = SHRUNK_DIAMOND "          ";
-    _Static_assert(sizeof turned == sizeof shrunk, "the picture keeps its size");
+    static_assert(sizeof turned == sizeof shrunk, "the picture keeps its size");
     for (size_t i = 0; i + sizeof turned <= size; i++)
         if (memcmp(picture + i, turned, sizeof turned - 1) == 0) {
             memcpy(picture + i, shrunk, sizeof shrunk - 1);

@@ -2,7 +2,6 @@
 #ifndef CONCLAVE_PLOT_GNUPLOT_H
 #define CONCLAVE_PLOT_GNUPLOT_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "analysis/base/failure.h"

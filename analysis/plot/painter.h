@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_PLOT_PAINTER_H
 #define CONCLAVE_PLOT_PAINTER_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 struct pixel {

@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_PLOT_RUNS_H
 #define CONCLAVE_PLOT_RUNS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "analysis/base/phrase.h"

@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_PLOT_SHEET_H
 #define CONCLAVE_PLOT_SHEET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 

@@ -2,7 +2,6 @@
  * the headers that it was built with (sim/interface.h). The program compares those that the plug-in
  * uses with its own. */
 #include <dlfcn.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

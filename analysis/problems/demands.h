@@ -4,8 +4,6 @@
 #ifndef CONCLAVE_PROBLEMS_DEMANDS_H
 #define CONCLAVE_PROBLEMS_DEMANDS_H
 
-#include <stdbool.h>
-
 struct scenario;
 
 #define NO_FAILOVER_DEMANDED "no failover, as another goal demands"

@@ -5,7 +5,6 @@
 #ifndef CONCLAVE_PROBLEMS_NEEDED_H
 #define CONCLAVE_PROBLEMS_NEEDED_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The effect of omitting one entry, or one group of entries. */

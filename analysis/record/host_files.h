@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_RECORD_HOST_FILES_H
 #define CONCLAVE_RECORD_HOST_FILES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 void host_files_add(const char *path);

@@ -2,8 +2,6 @@
 #ifndef CONCLAVE_REFERENCE_MEASURED_H
 #define CONCLAVE_REFERENCE_MEASURED_H
 
-#include <stdbool.h>
-
 #include "sim/algorithm.h"
 
 #define MEASURED_SIZES 4 /* of clusters: 3, 5, 7 and 9 nodes */

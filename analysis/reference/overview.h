@@ -2,8 +2,6 @@
 #ifndef CONCLAVE_REFERENCE_OVERVIEW_H
 #define CONCLAVE_REFERENCE_OVERVIEW_H
 
-#include <stdbool.h>
-
 /* The algorithm of this name in at most 60 lines, or the system that has its name. False: there is
  * no such algorithm. */
 bool overview_of_algorithm(const char *name);

@@ -2,8 +2,6 @@
 #ifndef CONCLAVE_REFERENCE_SHIPPED_RUNS_H
 #define CONCLAVE_REFERENCE_SHIPPED_RUNS_H
 
-#include <stdbool.h>
-
 /* Whether the scenario or one of its variants uses this algorithm. */
 bool shipped_runs(const char *name, const char *algorithm);
 

@@ -2,8 +2,6 @@
 #ifndef CONCLAVE_REFERENCE_SYSTEMS_H
 #define CONCLAVE_REFERENCE_SYSTEMS_H
 
-#include <stdbool.h>
-
 struct algorithm;
 struct field;
 

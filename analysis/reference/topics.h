@@ -3,8 +3,6 @@
 #ifndef CONCLAVE_REFERENCE_TOPICS_H
 #define CONCLAVE_REFERENCE_TOPICS_H
 
-#include <stdbool.h>
-
 struct topic {
     const char *name, *about, *text;
     void (*more)(void); /* prints a list from the program's tables below the text; or NULL */

@@ -2,7 +2,6 @@
 #ifndef CONCLAVE_RUN_SUITE_REPORT_H
 #define CONCLAVE_RUN_SUITE_REPORT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

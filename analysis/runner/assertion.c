@@ -65,8 +65,8 @@ const char *assertion_caught(void)
     return caught[0] != '\0' ? caught : NULL;
 }
 
-static _Noreturn void end_run(const char *condition, const char *function, const char *file,
-                              int line)
+[[noreturn]] static void end_run(const char *condition, const char *function, const char *file,
+                                 int line)
 {
     const node_id node = world_current_node(watched);
     char name[NODE_TEXT_MAX];
@@ -119,8 +119,7 @@ static void tell_where(const struct scenario *s)
 
 /* A failed assertion with a plug-in usually means that the plug-in broke a rule. The engine notices
  * that in the function that the plug-in called, or after the plug-in's callback. */
-_Noreturn void sim_assert_failed(const char *condition, const char *function, const char *file,
-                                 int line)
+void sim_assert_failed(const char *condition, const char *function, const char *file, int line)
 {
     if (guard != NULL)
         end_run(condition, function, file, line);
@@ -145,10 +144,10 @@ _Noreturn void sim_assert_failed(const char *condition, const char *function, co
 #ifdef __GLIBC__
 /* Takes the place of the C library's function, so that assert() in a plug-in ends here, too. */
 #pragma GCC visibility push(default)
-_Noreturn void __assert_fail(const char *, const char *, unsigned, const char *); /* NOLINT */
+[[noreturn]] void __assert_fail(const char *, const char *, unsigned, const char *); /* NOLINT */
 #pragma GCC visibility pop
-_Noreturn void __assert_fail(const char *condition, const char *file, unsigned line, /* NOLINT */
-                             const char *function)
+void __assert_fail(const char *condition, const char *file, unsigned line, /* NOLINT */
+                   const char *function)
 {
     sim_assert_failed(condition, function, file, (int) line);
 }

@@ -3,8 +3,6 @@
 #ifndef CONCLAVE_RUNNER_ASSERTION_H
 #define CONCLAVE_RUNNER_ASSERTION_H
 
-#include <stdbool.h>
-
 #define ASSERTION_TEXT_SIZE 400
 
 struct scenario;

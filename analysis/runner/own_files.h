@@ -3,8 +3,6 @@
 #ifndef CONCLAVE_RUNNER_OWN_FILES_H
 #define CONCLAVE_RUNNER_OWN_FILES_H
 
-#include <stdbool.h>
-
 /* What the text is, for a message: "a scenario", "a page of Conclave". NULL if it is none of our
  * files. The start of a long file is enough. */
 const char *own_file_kind(const char *text);

@@ -4,7 +4,6 @@
 #ifndef CONCLAVE_RUNNER_SHIPPED_H
 #define CONCLAVE_RUNNER_SHIPPED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "scenarios/language/text/arena.h"

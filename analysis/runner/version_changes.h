@@ -3,8 +3,6 @@
 #ifndef CONCLAVE_RUNNER_VERSION_CHANGES_H
 #define CONCLAVE_RUNNER_VERSION_CHANGES_H
 
-#include <stdbool.h>
-
 #define ELECTION_MESSAGES "election.messages" /* a column, in the place of a metric */
 
 /* The last version that changed the metric, if that is later than `version`; else NULL. */

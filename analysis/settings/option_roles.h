@@ -2,8 +2,6 @@
 #ifndef CONCLAVE_SETTINGS_OPTION_ROLES_H
 #define CONCLAVE_SETTINGS_OPTION_ROLES_H
 
-#include <stdbool.h>
-
 /* Whether an option describes the machines, other software or the modelled implementation. Users
  * cannot change these. */
 bool option_is_fact(const char *option);

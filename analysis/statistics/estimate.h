@@ -8,7 +8,6 @@
 #ifndef CONCLAVE_STATISTICS_ESTIMATE_H
 #define CONCLAVE_STATISTICS_ESTIMATE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

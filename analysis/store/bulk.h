@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_STORE_BULK_H
 #define CONCLAVE_STORE_BULK_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

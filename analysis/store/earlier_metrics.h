@@ -2,8 +2,6 @@
 #ifndef CONCLAVE_STORE_EARLIER_METRICS_H
 #define CONCLAVE_STORE_EARLIER_METRICS_H
 
-#include <stdbool.h>
-
 #include "scenarios/language/expression/renamed_metrics.h"
 
 struct sqlite3;

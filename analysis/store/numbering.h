@@ -7,7 +7,6 @@
 #ifndef CONCLAVE_STORE_NUMBERING_H
 #define CONCLAVE_STORE_NUMBERING_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define NUMBERING_TABLE "conclave_numbering"

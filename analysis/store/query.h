@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_STORE_QUERY_H
 #define CONCLAVE_STORE_QUERY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "analysis/base/distinct.h"

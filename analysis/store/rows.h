@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_STORE_ROWS_H
 #define CONCLAVE_STORE_ROWS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "analysis/store/bulk.h"

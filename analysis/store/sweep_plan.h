@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_STORE_SWEEP_PLAN_H
 #define CONCLAVE_STORE_SWEEP_PLAN_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "analysis/base/failure.h"

@@ -4,7 +4,6 @@
 #ifndef CONCLAVE_VARIANTS_GROUPS_H
 #define CONCLAVE_VARIANTS_GROUPS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>

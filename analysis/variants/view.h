@@ -2,8 +2,6 @@
 #ifndef CONCLAVE_VARIANTS_VIEW_H
 #define CONCLAVE_VARIANTS_VIEW_H
 
-#include <stdbool.h>
-
 enum interval_kind {
     INTERVAL_CONSERVATIVE, /* allows for a bad run that no seed has produced */
     INTERVAL_STANDARD      /* Student's t for means */

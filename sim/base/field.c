@@ -1,8 +1,6 @@
 /* The size of a field's value. */
 #include "sim/field.h"
 
-#include <stdbool.h>
-
 #include "sim/cluster/select.h"
 #include "sim/distribution.h"
 #include "sim/faults/fault.h"

@@ -7,11 +7,11 @@ __extension__ typedef __int128 wide;
 __extension__ typedef unsigned __int128 unsigned_wide;
 
 #define LENGTH(table) (sizeof(table) / sizeof *(table))
-_Static_assert(LENGTH(log2_of_centre) == 128, "seven bits choose the centre");
-_Static_assert(LENGTH(inverse_of_centre) == 128, "seven bits choose the centre");
-_Static_assert(LENGTH(exp2_of_step) == 128, "seven bits choose the step");
-_Static_assert(LENGTH(normal_quantile) == UINT64_C(33) * NORMAL_OCTAVES,
-               "32 steps an octave, and its end");
+static_assert(LENGTH(log2_of_centre) == 128, "seven bits choose the centre");
+static_assert(LENGTH(inverse_of_centre) == 128, "seven bits choose the centre");
+static_assert(LENGTH(exp2_of_step) == 128, "seven bits choose the step");
+static_assert(LENGTH(normal_quantile) == UINT64_C(33) * NORMAL_OCTAVES,
+              "32 steps an octave, and its end");
 
 #define LN2_62 INT64_C(3196577161300663915)     /* ln 2 with 62 fraction bits */
 #define INV_LN2_61 INT64_C(3326628274461080623) /* 1 / ln 2 with 61 fraction bits */

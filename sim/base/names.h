@@ -2,7 +2,6 @@
 #ifndef CONCLAVE_SIM_BASE_NAMES_H
 #define CONCLAVE_SIM_BASE_NAMES_H
 
-#include <stdbool.h>
 #include <string.h>
 
 static inline bool names_equal(const char *a, const char *b)

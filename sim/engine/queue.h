@@ -2,8 +2,6 @@
 #ifndef CONCLAVE_SIM_QUEUE_H
 #define CONCLAVE_SIM_QUEUE_H
 
-#include <stdbool.h>
-
 #include "sim/base/pool.h"
 #include "sim/time.h"
 

@@ -11,8 +11,8 @@
 __extension__ typedef unsigned __int128 event_key;
 #define NEVER (~(event_key) 0) /* later than any event */
 
-_Static_assert(sizeof(event_key) == SCHEDULER_EVENT_SIZE, "as the header says");
-_Static_assert(SCHEDULER_AHEAD_MAX <= 5, "the top of the heap and its four children");
+static_assert(sizeof(event_key) == SCHEDULER_EVENT_SIZE, "as the header says");
+static_assert(SCHEDULER_AHEAD_MAX <= 5, "the top of the heap and its four children");
 
 /* Kinds, slots and sequence numbers share 64 bits, so twice the kinds would halve another. */
 #define SLOT_BITS 24
@@ -24,7 +24,7 @@ _Static_assert(SCHEDULER_AHEAD_MAX <= 5, "the top of the heap and its four child
  * a heap. They come back when ARRAY_AGAIN are left, so that AUTO does not switch back and forth. */
 #define ARRAY_MAX 96u
 #define ARRAY_AGAIN 64u
-_Static_assert(ARRAY_AGAIN < ARRAY_MAX, "or AUTO would swing");
+static_assert(ARRAY_AGAIN < ARRAY_MAX, "or AUTO would swing");
 #define LARGE 1024u /* events: they take a good part of the processor's first cache */
 
 /* A sorted array, which moves through its block as events come and go. Before `first` are events

@@ -6,7 +6,7 @@
 #include "sim/scenario.h"
 
 static const char *const directions[] = {"both", "in", "out", NULL};
-_Static_assert(sizeof directions / sizeof *directions == DIRECTION_OUT + 2, "and NULL");
+static_assert(sizeof directions / sizeof *directions == DIRECTION_OUT + 2, "and NULL");
 
 static const struct field fields[] = {
     FAULT_TARGET("isolate", "the nodes that are isolated, also from each other; `partition: [eu]` "

@@ -3,8 +3,6 @@
 #ifndef CONCLAVE_SIM_CLOCK_H
 #define CONCLAVE_SIM_CLOCK_H
 
-#include <stdbool.h>
-
 #include "sim/time.h"
 
 #define CLOCK_DRIFT_MAX_PPB 900000000 /* slower than a tenth of real time is no clock */

@@ -7,7 +7,6 @@
 #ifndef CONCLAVE_SIM_RETRANSMISSION_H
 #define CONCLAVE_SIM_RETRANSMISSION_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/time.h"

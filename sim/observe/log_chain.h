@@ -6,7 +6,6 @@
 #ifndef CONCLAVE_SIM_LOG_CHAIN_H
 #define CONCLAVE_SIM_LOG_CHAIN_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/memory.h"

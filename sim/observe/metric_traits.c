@@ -24,7 +24,7 @@ static const struct row {
     const char *stem;
     struct metric_traits traits;
 } rows[] = {METRIC_TRAITS(SINGLE, FAMILY, MEMBER)};
-_Static_assert(sizeof rows / sizeof *rows == INDEX_COUNT, "a metric needs a row in METRIC_TRAITS");
+static_assert(sizeof rows / sizeof *rows == INDEX_COUNT, "a metric needs a row in METRIC_TRAITS");
 
 static const struct statistic {
     const char *name;

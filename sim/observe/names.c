@@ -4,7 +4,7 @@
 
 #define RECORD_TEXT(name, text, detail) text,
 const char *const record_texts[RECORD_KIND_COUNT] = {RECORD_KINDS(RECORD_TEXT)};
-_Static_assert(RECORD_KIND_COUNT < 64, "an observer's interest has a bit for each");
+static_assert(RECORD_KIND_COUNT < 64, "an observer's interest has a bit for each");
 
 /* An outage has the word of the election that follows it, where there is one. */
 #define TRIGGER_NAMES                                                                              \
@@ -39,10 +39,10 @@ const char *const leadership_end_abouts[] = {"the leader learned of a newer term
                                              "the leader crashed",
                                              "the node still led when the run ended"};
 #define LENGTH(names) (sizeof(names) / sizeof *(names))
-_Static_assert(LENGTH(election_trigger_names) == TRIGGER_TAKEOVER + 1, "one for each");
-_Static_assert(LENGTH(outage_cause_names) == OUTAGE_CAUSE_COUNT, "one for each");
-_Static_assert(LENGTH(outage_cause_abouts) == OUTAGE_CAUSE_COUNT, "one for each");
-_Static_assert((int) OUTAGE_TAKEOVER == (int) TRIGGER_TAKEOVER, "the same words");
-_Static_assert(LENGTH(election_outcome_names) == ELECTION_OPEN + 1, "one for each");
-_Static_assert(LENGTH(leadership_end_names) == LEADERSHIP_RUN_ENDED + 1, "one for each");
-_Static_assert(LENGTH(leadership_end_abouts) == LEADERSHIP_RUN_ENDED + 1, "one for each");
+static_assert(LENGTH(election_trigger_names) == TRIGGER_TAKEOVER + 1, "one for each");
+static_assert(LENGTH(outage_cause_names) == OUTAGE_CAUSE_COUNT, "one for each");
+static_assert(LENGTH(outage_cause_abouts) == OUTAGE_CAUSE_COUNT, "one for each");
+static_assert((int) OUTAGE_TAKEOVER == (int) TRIGGER_TAKEOVER, "the same words");
+static_assert(LENGTH(election_outcome_names) == ELECTION_OPEN + 1, "one for each");
+static_assert(LENGTH(leadership_end_names) == LEADERSHIP_RUN_ENDED + 1, "one for each");
+static_assert(LENGTH(leadership_end_abouts) == LEADERSHIP_RUN_ENDED + 1, "one for each");

@@ -85,7 +85,7 @@ void sides_note_step_down(struct side *sides, const struct world *w, const struc
 
 struct side sides_latest_loss(const struct side *sides, const struct world *w, node_id member)
 {
-    _Static_assert(TIME_NONE < 0, "no loss is earlier than any loss");
+    static_assert(TIME_NONE < 0, "no loss is earlier than any loss");
     struct side latest = sides[member];
     if (side_has_leader(&latest))
         return latest;

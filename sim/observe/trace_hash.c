@@ -6,7 +6,7 @@
 #include "sim/base/rng.h"
 
 #define PARTS_MAX 64u /* 32-bit parts of a body: MESSAGE_BODY_MAX in all */
-_Static_assert(PARTS_MAX * sizeof(uint32_t) >= MESSAGE_BODY_MAX, "a body of numbers alone");
+static_assert(PARTS_MAX * sizeof(uint32_t) >= MESSAGE_BODY_MAX, "a body of numbers alone");
 
 /* How a message's body is read: its fields in declared order as 32-bit parts, low part first, then
  * its bytes. Worked out once, since every message sent is read so. */

@@ -502,8 +502,8 @@ size_t zookeeper_workspace_size(const void *config, unsigned nodes)
                     + 2 * sizeof(bool));
 }
 
-_Static_assert(sizeof(struct zookeeper_server) % _Alignof(struct zookeeper_tree) == 0,
-               "the tree lies directly behind the server");
+static_assert(sizeof(struct zookeeper_server) % _Alignof(struct zookeeper_tree) == 0,
+              "the tree lies directly behind the server");
 
 static struct zookeeper_server *workspace_of(struct node *self, uint32_t records)
 {

@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_COMPARE_ANSWER_MARKS_H
 #define CONCLAVE_COMPARE_ANSWER_MARKS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct arena;

@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_COMPARE_LATEX_SHEET_H
 #define CONCLAVE_COMPARE_LATEX_SHEET_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "analysis/base/builder.h"

@@ -97,8 +97,8 @@ static const struct {
     {FAILURE_FLAPPING, SEVERITY_STORM, NULL},
 };
 #define FAILURE_COLUMNS (sizeof failure_columns / sizeof *failure_columns)
-_Static_assert(FAILURE_COLUMNS + 2 == FAILURE_MARK_COUNT,
-               "each failure has a column; the two of goals have those of the goals");
+static_assert(FAILURE_COLUMNS + 2 == FAILURE_MARK_COUNT,
+              "each failure has a column; the two of goals have those of the goals");
 
 /* The cell can already have better words than its heading. */
 static void add_finding(const struct overview *o, uint32_t group, const char *heading,

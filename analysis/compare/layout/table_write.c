@@ -178,7 +178,7 @@ static unsigned numbers_of(const struct table *t, const struct table_row *row,
         {"p1_high", any && isfinite(row->p1.high), .value = row->p1.high},
     };
     const unsigned count = sizeof all / sizeof *all;
-    _Static_assert(sizeof all / sizeof *all <= NUMBERS_MAX, "room for all numbers");
+    static_assert(sizeof all / sizeof *all <= NUMBERS_MAX, "room for all numbers");
     memcpy(into, all, sizeof all);
     return count;
 }

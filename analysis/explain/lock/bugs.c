@@ -93,7 +93,7 @@ static const struct {
     {"leaked_lock", "ttl", "Nothing frees a lock whose request has timed out",
      ", but the store granted it", 1u << LOCK_REQUEST_ABANDONED, leaks_lock},
 };
-_Static_assert(sizeof kinds / sizeof *kinds == CLIENT_BUG_KINDS, "each kind has a row");
+static_assert(sizeof kinds / sizeof *kinds == CLIENT_BUG_KINDS, "each kind has a row");
 
 static struct client_bug bug_of_kind(const struct evidence *e, unsigned kind)
 {

@@ -19,7 +19,7 @@
 #define OTHER_SEEDS_MAX 20u
 #define OTHER_SEEDS_EVENTS_MAX (COUNTERFACTUAL_EVENTS_MAX / 10)
 #define CHANCE_DEVIATIONS 2 /* standard deviations by which two random counts often differ */
-_Static_assert(RANKED_MAX <= 32, "an attribution has a bit for each entry");
+static_assert(RANKED_MAX <= 32, "an attribution has a bit for each entry");
 
 const enum measure measures_worst_first[MEASURE_COUNT] = {
     MEASURE_CONDITION,       MEASURE_STORM_ROUNDS, MEASURE_DOWNTIME, MEASURE_MARKED_FALSE_FAILOVERS,

@@ -10,7 +10,7 @@
 
 #define SHOWN_MAX 7u    /* steps of each kind: faults, elections, and files */
 #define SUSPECTS_MAX 6u /* each costs a run of the real servers */
-_Static_assert(3 * (SHOWN_MAX + 1) + 4 <= CLIENT_LOSS_STEPS_MAX, "4: writes, blame and reading");
+static_assert(3 * (SHOWN_MAX + 1) + 4 <= CLIENT_LOSS_STEPS_MAX, "4: writes, blame and reading");
 
 struct writer {
     const struct run_record *record;

@@ -14,7 +14,7 @@
 #include "sim/observe/properties.h"
 #include "sim/steps/step.h"
 
-_Static_assert(CLIENT_LOSS_STEPS_MAX <= VIOLATION_STEPS_MAX, "all steps fit");
+static_assert(CLIENT_LOSS_STEPS_MAX <= VIOLATION_STEPS_MAX, "all steps fit");
 
 /* The violation is about the first lost write. */
 static bool find_lost_write(const struct run_record *record, struct why_violation *v,

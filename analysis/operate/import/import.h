@@ -2,7 +2,6 @@
 #ifndef CONCLAVE_IMPORT_H
 #define CONCLAVE_IMPORT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

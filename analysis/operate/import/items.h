@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_IMPORT_ITEMS_H
 #define CONCLAVE_IMPORT_ITEMS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -34,8 +34,7 @@ void leftovers_exit(const char *line)
     _Exit(EXIT_MACHINE);
 }
 
-_Noreturn void sim_assert_failed(const char *condition, const char *function, const char *file,
-                                 int line)
+void sim_assert_failed(const char *condition, const char *function, const char *file, int line)
 {
     fprintf(stderr, "This is a bug in Conclave: failed assertion `%s` in %s() at %s:%d", condition,
             function, file, line);

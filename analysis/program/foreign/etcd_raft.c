@@ -410,7 +410,7 @@ static enum member_answer on_request(void *state, struct node *self, enum member
                                      [MEMBER_ADD_LEARNER] = ETCD_ADD_LEARNER_NODE,
                                      [MEMBER_PROMOTE] = ETCD_ADD_NODE,
                                      [MEMBER_REMOVE] = ETCD_REMOVE_NODE};
-    _Static_assert(ETCD_SERVERS_MAX == CHANGING_NODES_MAX, "a change can name each node");
+    static_assert(ETCD_SERVERS_MAX == CHANGING_NODES_MAX, "a change can name each node");
     struct etcd_raft *e = state;
     struct etcd_raft_server *s = e->server;
     const enum member_answer sense = member_set_allows(s->members, change, id);

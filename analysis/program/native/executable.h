@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_NATIVE_EXECUTABLE_H
 #define CONCLAVE_NATIVE_EXECUTABLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

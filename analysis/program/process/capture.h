@@ -2,8 +2,6 @@
 #ifndef CONCLAVE_PROGRAM_CAPTURE_H
 #define CONCLAVE_PROGRAM_CAPTURE_H
 
-#include <stdbool.h>
-
 struct capture {
     char text[8192]; /* the start of its standard output */
     bool has_succeeded;

@@ -2,7 +2,6 @@
 #ifndef CONCLAVE_PROGRAM_BYTES_H
 #define CONCLAVE_PROGRAM_BYTES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_PROGRAM_ADDRESSING_H
 #define CONCLAVE_PROGRAM_ADDRESSING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define HOSTNAME_SIZE 65u /* as in Linux */

@@ -16,8 +16,8 @@ struct append {
     struct keys keys;
 };
 
-_Static_assert(sizeof(struct keys) <= OBJECT_SIZE_MAX, "the store has room");
-_Static_assert(sizeof(struct letter) <= OBJECT_SIZE_MAX, "the store has room");
+static_assert(sizeof(struct keys) <= OBJECT_SIZE_MAX, "the store has room");
+static_assert(sizeof(struct letter) <= OBJECT_SIZE_MAX, "the store has room");
 
 static const struct field append_fields[] = {
     MESSAGE_FIELD(struct append, term, FIELD_TERM),

@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_RUNNER_SUMMARY_FAULT_WORDS_H
 #define CONCLAVE_RUNNER_SUMMARY_FAULT_WORDS_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "analysis/base/phrase.h"

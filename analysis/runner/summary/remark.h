@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_RUNNER_SUMMARY_REMARK_H
 #define CONCLAVE_RUNNER_SUMMARY_REMARK_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "sim/observer.h"

@@ -3,8 +3,6 @@
 #ifndef CONCLAVE_SEARCH_AGAINST_FAULT_KEYS_H
 #define CONCLAVE_SEARCH_AGAINST_FAULT_KEYS_H
 
-#include <stdbool.h>
-
 struct fault_key {
     const char *name;
     bool injects; /* otherwise it only limits the faults, or the run */

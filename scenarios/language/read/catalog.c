@@ -1,6 +1,5 @@
 #include "scenarios/language/read/catalog.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "algorithms/shared/facts.h"

@@ -2,8 +2,6 @@
 #ifndef CONCLAVE_LANGUAGE_READ_SECTIONS_H
 #define CONCLAVE_LANGUAGE_READ_SECTIONS_H
 
-#include <stdbool.h>
-
 struct document;
 
 /* Whether an algorithm or a shipped system has this name. */

@@ -3,7 +3,6 @@
 #define CONCLAVE_LANGUAGE_ARENA_H
 
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 struct arena_block;

@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_LANGUAGE_ASCII_H
 #define CONCLAVE_LANGUAGE_ASCII_H
 
-#include <stdbool.h>
 #include <string.h>
 
 static inline bool is_digit(char c)

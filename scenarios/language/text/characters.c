@@ -1,6 +1,5 @@
 #include "scenarios/language/text/characters.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 #include <utf8proc.h>

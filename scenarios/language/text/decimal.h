@@ -2,7 +2,6 @@
 #ifndef CONCLAVE_LANGUAGE_DECIMAL_H
 #define CONCLAVE_LANGUAGE_DECIMAL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

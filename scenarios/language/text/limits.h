@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_LANGUAGE_LIMITS_H
 #define CONCLAVE_LANGUAGE_LIMITS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_LANGUAGE_PERIODS_H
 #define CONCLAVE_LANGUAGE_PERIODS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "sim/time.h"

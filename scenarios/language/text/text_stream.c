@@ -3,7 +3,6 @@
 #define _GNU_SOURCE
 #include "scenarios/language/text/text_stream.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

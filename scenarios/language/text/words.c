@@ -1,6 +1,5 @@
 #include "scenarios/language/text/words.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "algorithms/shared/other_names.h"

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-_Static_assert(GROUPS_MAJORITY == GROUPS_BRIDGE + 3, "draw_groups() draws one of four");
+static_assert(GROUPS_MAJORITY == GROUPS_BRIDGE + 3, "draw_groups() draws one of four");
 
 /* From 50 ms to 12.8 s, which is shorter and longer than usual timeouts. Each doubling is equally
  * likely. */

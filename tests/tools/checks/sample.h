@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_TESTS_CHECKS_SAMPLE_H
 #define CONCLAVE_TESTS_CHECKS_SAMPLE_H
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -9,7 +9,7 @@
 #include "tests/unit/algorithms/rig_node.h"
 #include "tests/unit/algorithms/rig_option.h"
 
-_Noreturn void rig_fail(const char *what)
+[[noreturn]] void rig_fail(const char *what)
 {
     fprintf(stderr, "rig: %s\n", what);
     abort();

@@ -32,7 +32,7 @@ struct node {
 
 /* Defined in rig.c. rig_fail() ends the test; rig_demand() ends it if the condition is
  * false. */
-_Noreturn void rig_fail(const char *what);
+[[noreturn]] void rig_fail(const char *what);
 void rig_demand(bool condition, const char *what);
 void *rig_zeroed(size_t size);
 struct node *rig_node(const struct rig *b, node_id id);

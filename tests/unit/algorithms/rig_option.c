@@ -1,6 +1,5 @@
 #include "tests/unit/algorithms/rig_option.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,7 +8,7 @@
 #include "sim/distribution.h"
 #include "sim/guest.h"
 
-static _Noreturn void refuse(const struct field *field, const char *text)
+[[noreturn]] static void refuse(const struct field *field, const char *text)
 {
     fprintf(stderr, "rig: option %s cannot be \"%s\"\n", field->name, text);
     abort();

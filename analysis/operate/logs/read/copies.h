@@ -2,8 +2,6 @@
 #ifndef CONCLAVE_LOGS_COPIES_H
 #define CONCLAVE_LOGS_COPIES_H
 
-#include <stdbool.h>
-
 #include "scenarios/language/text/arena.h"
 
 /* Returns, for each path, whether it is a copy. A copy has the same text as another file, with or

@@ -32,7 +32,7 @@ bool log_refuse_empty(const struct log_events *log); /* says which log is needed
  * place for which it is false, or else to `high`. */
 #define BISECT(low, high, is_before)                                                               \
     while ((low) < (high)) {                                                                       \
-        __typeof__(low) middle = (low) + ((high) - (low)) / 2;                                     \
+        typeof(low) middle = (low) + ((high) - (low)) / 2;                                         \
         if (is_before)                                                                             \
             (low) = middle + 1;                                                                    \
         else                                                                                       \

@@ -2,7 +2,6 @@
 #ifndef CONCLAVE_LOGS_STAMP_H
 #define CONCLAVE_LOGS_STAMP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "analysis/base/phrase.h"

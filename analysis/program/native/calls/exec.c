@@ -21,9 +21,9 @@
 
 /* A path with a constant length keeps the addresses of the stack the same in each installation. */
 #define PRELOAD "LD_PRELOAD=" PADDING_PRELOAD ":/proc/self/fd/1019"
-_Static_assert(REAL_LIBRARY == 1019, "PRELOAD names this descriptor");
+static_assert(REAL_LIBRARY == 1019, "PRELOAD names this descriptor");
 #define LAUNCHER "/proc/self/fd/1016"
-_Static_assert(REAL_LAUNCHER == 1016, "LAUNCHER names this descriptor");
+static_assert(REAL_LAUNCHER == 1016, "LAUNCHER names this descriptor");
 /* With restartable sequences, the real kernel would tell the number of the core. */
 #define TUNABLES "GLIBC_TUNABLES=glibc.pthread.rseq=0"
 

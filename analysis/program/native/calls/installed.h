@@ -4,7 +4,6 @@
 #ifndef CONCLAVE_NATIVE_INSTALLED_H
 #define CONCLAVE_NATIVE_INSTALLED_H
 
-#include <stdbool.h>
 #include <sys/ucontext.h>
 
 /* Adds the real path of a file or folder to RUN_FOLDER_HOST_FILES. */

@@ -176,7 +176,7 @@ void process_forget_all(void)
         forget(machine->processes);
 }
 
-static _Noreturn void end_node(int status)
+[[noreturn]] static void end_node(int status)
 {
     const char *what = WIFEXITED(status) ? "status" : "signal";
     const int number = WIFEXITED(status) ? WEXITSTATUS(status) : WTERMSIG(status);

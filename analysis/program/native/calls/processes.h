@@ -14,9 +14,9 @@ void process_check_locks(const struct thread *t);
 /* For execve: ends the other threads and the timers, and wakes a parent that waits in vfork(). */
 void process_leave_program(void);
 /* Ends the present process. `status` is what wait() gives. */
-_Noreturn void process_end(int status);
+[[noreturn]] void process_end(int status);
 /* Kills all processes, and closes their files. The launcher then serves the machine. */
-_Noreturn void process_end_life(void);
+[[noreturn]] void process_end_life(void);
 /* Frees them. The launcher calls it when no real process waits for a baton any more. */
 void process_forget_all(void);
 

@@ -3,8 +3,6 @@
 #ifndef CONCLAVE_NATIVE_USERS_H
 #define CONCLAVE_NATIVE_USERS_H
 
-#include <stdbool.h>
-
 #define USERS_ORDINARY_ID 1000 /* of each pretended user but root, and of its group */
 
 long users_user(void);

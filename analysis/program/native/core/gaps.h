@@ -6,7 +6,7 @@
 #define GAP_KEY "unsupported" /* of the answer that ends a run */
 
 /* Ends the run with the outcome `unsupported`. */
-__attribute__((noreturn, format(printf, 1, 2))) void gap_end_run(const char *format, ...);
+[[noreturn]] __attribute__((format(printf, 1, 2))) void gap_end_run(const char *format, ...);
 /* Notes "WHAT is not simulated, and fails with ERROR" once in a life. Returns minus the error. */
 __attribute__((format(printf, 2, 3))) long gap_refuse(int error, const char *what, ...);
 
@@ -16,9 +16,9 @@ long gap_call(int number);
 long gap_refuse_argument(int error, const char *what, long number);
 /* Ends the run for such an argument. This is for errors that programs do not expect, and that would
  * silently change what they store or send. */
-_Noreturn void gap_argument(const char *what, long number);
+[[noreturn]] void gap_argument(const char *what, long number);
 /* The real disk has no room. The simulated one is never full, so the program must not see that. */
-_Noreturn void gap_full_disk(void);
+[[noreturn]] void gap_full_disk(void);
 
 /* Functions for calls that always have the same result, and need no note. */
 long call_succeeds(void);

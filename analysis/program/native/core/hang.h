@@ -5,6 +5,6 @@
 #include <ucontext.h>
 
 /* Prints the stack of the present thread, which has these registers, and fails the run. */
-_Noreturn void hang_report(const greg_t *registers);
+[[noreturn]] void hang_report(const greg_t *registers);
 
 #endif

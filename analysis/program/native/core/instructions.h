@@ -2,8 +2,6 @@
 #ifndef CONCLAVE_NATIVE_INSTRUCTIONS_H
 #define CONCLAVE_NATIVE_INSTRUCTIONS_H
 
-#include <stdbool.h>
-
 /* True if the instruction changes only general registers and status flags, or sets bits of the
  * memory to values that those determine. False for an increment of memory, for a system call, for
  * all instructions that are not known here, and for an address that cannot be read. */

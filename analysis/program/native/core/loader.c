@@ -107,7 +107,7 @@ void loader_run(long *stack, Elf64_auxv_t *facts)
         else if (f->a_type == AT_BASE)
             f->a_un.a_val = is_alone ? 0 : first.base;
     /* The program's own loader must not see LD_PRELOAD. */
-    _Static_assert(EXEC_ADDED_VARIABLES % 2 == 0, "the stack stays aligned");
+    static_assert(EXEC_ADDED_VARIABLES % 2 == 0, "the stack stays aligned");
     const long kept = (long *) facts - 1 - EXEC_ADDED_VARIABLES - stack;
     stack = memmove(stack + EXEC_ADDED_VARIABLES, stack, kept * sizeof *stack);
     goroutines_prepare(program.entry);

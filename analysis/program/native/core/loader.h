@@ -8,6 +8,6 @@
 #include <elf.h>
 
 /* `stack` is as Linux has made it, and `facts` is its auxiliary vector. */
-_Noreturn void loader_run(long *stack, Elf64_auxv_t *facts);
+[[noreturn]] void loader_run(long *stack, Elf64_auxv_t *facts);
 
 #endif

@@ -9,7 +9,6 @@
 #include <errno.h>
 #include <limits.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "analysis/program/native/core/memory.h"
@@ -192,9 +191,9 @@ uint64_t machine_draw(void);
 void machine_draw_bytes(void *into, long size);
 
 /* Answers with the reason under this key, and exits. It touches no shared state. */
-_Noreturn void machine_end_run(const char *key, char *reason);
+[[noreturn]] void machine_end_run(const char *key, char *reason);
 /* Ends the run for a fault of the program. gaps.h has the faults of Conclave. */
-__attribute__((noreturn, format(printf, 1, 2))) void fail(const char *format, ...);
+[[noreturn]] __attribute__((format(printf, 1, 2))) void fail(const char *format, ...);
 /* Adds a line to the node's output, unless this life has already written it, or very many. */
 void note(const char *format, ...) __attribute__((format(printf, 1, 2)));
 

@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_NATIVE_MEMORY_H
 #define CONCLAVE_NATIVE_MEMORY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define MIN(a, b) ((a) < (b) ? (a) : (b))
@@ -14,8 +13,8 @@
 #define FOR_EACH(item, list) for (__auto_type item = (list); item != NULL; item = item->next)
 /* The same, but the loop may free the item. */
 #define FOR_EACH_SAFELY(item, list)                                                                \
-    for (__typeof__(list) item = (list), item##_after;                                             \
-         item != NULL && (item##_after = item->next, 1); item = item##_after)
+    for (typeof(list) item = (list), item##_after; item != NULL && (item##_after = item->next, 1); \
+         item = item##_after)
 #define LIST_APPEND(list, item)                                                                    \
     do {                                                                                           \
         __auto_type link = &(list);                                                                \

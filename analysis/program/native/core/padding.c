@@ -10,7 +10,7 @@
 #define PAGE 4096L
 #define TOTAL (500 * PAGE) /* Linux aligns a mapping of 2 MiB, which would leave a gap */
 
-_Static_assert(REAL_PADDING == 1014, "PADDING_PRELOAD names this descriptor");
+static_assert(REAL_PADDING == 1014, "PADDING_PRELOAD names this descriptor");
 
 struct library {
     Elf64_Ehdr head;

@@ -7,8 +7,6 @@
 #ifndef CONCLAVE_NATIVE_PADDING_H
 #define CONCLAVE_NATIVE_PADDING_H
 
-#include <stdbool.h>
-
 #define LOADER_CACHE "/etc/ld.so.cache"
 #define PADDING_PRELOAD "/proc/self/fd/1014:libdl.so.2"
 

@@ -4,7 +4,6 @@
 #define CONCLAVE_NATIVE_PROCESSOR_H
 
 #include <elf.h>
-#include <stdbool.h>
 #include <ucontext.h>
 
 /* Changes this process's copy of read-only code. False: Linux forbids it. */

@@ -37,7 +37,7 @@ struct thread *scheduler_add(struct process *p);
 /* Frees a thread that will not run again. */
 void scheduler_remove(struct thread *t);
 /* Frees the present thread. If its process has ended, the real process ends, too. */
-_Noreturn void scheduler_leave(void);
+[[noreturn]] void scheduler_leave(void);
 /* A new real process calls this before it touches the machine. */
 void scheduler_await_baton(struct process *p);
 

@@ -35,10 +35,10 @@ static int site_count;
 #define VALUE(macro) TEXT(macro)
 #define REGISTERS 40 /* offsets in the frame */
 #define VECTORS 1024
-_Static_assert(offsetof(struct frame, context.uc_mcontext.gregs) == REGISTERS, "see the assembly");
-_Static_assert(offsetof(struct frame, vectors) == VECTORS, "see the assembly");
-_Static_assert(sizeof(struct site) == STUB_BYTES, "see the assembly");
-_Static_assert(sizeof(struct frame) <= STACKS_FRAME_BYTES, "the frame fits");
+static_assert(offsetof(struct frame, context.uc_mcontext.gregs) == REGISTERS, "see the assembly");
+static_assert(offsetof(struct frame, vectors) == VECTORS, "see the assembly");
+static_assert(sizeof(struct site) == STUB_BYTES, "see the assembly");
+static_assert(sizeof(struct frame) <= STACKS_FRAME_BYTES, "the frame fits");
 
 /* Like a `syscall`, a shortcut changes only rax, rcx and r11, and leaves the program's stack alone.
  * Its return address is gate_return, so unwinders take the frame for that of a signal. */
@@ -78,7 +78,7 @@ __asm__(".pushsection .text\n"
         ".popsection");
 // clang-format on
 
-__attribute__((used)) static _Noreturn void answer_shortcut(struct frame *f)
+[[noreturn]] __attribute__((used)) static void answer_shortcut(struct frame *f)
 {
     ucontext_t *context = &f->context;
     greg_t *registers = context->uc_mcontext.gregs;

@@ -7,7 +7,6 @@
 #ifndef CONCLAVE_NATIVE_SPINS_H
 #define CONCLAVE_NATIVE_SPINS_H
 
-#include <stdbool.h>
 #include <ucontext.h>
 
 /* Each function takes the registers of a real signal's context, and may change their trap flag. */

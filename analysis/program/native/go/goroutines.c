@@ -19,7 +19,7 @@ __attribute__((used)) static uint64_t coin;
 /* Both go on at r13, which no call of Go needs. The argument of gogo is a runtime.gobuf, whose
  * third word is the goroutine. The third word of that is its stack limit, and -1314 means "yield".
  * 50 000 operations on a channel really take about a millisecond. */
-_Static_assert(SLEEP_CALL == 511, "before_channel makes this call");
+static_assert(SLEEP_CALL == 511, "before_channel makes this call");
 void before_gogo(void), before_channel(void);
 __asm__(".pushsection .text\n"
         "before_gogo:\n"

@@ -90,7 +90,7 @@ static void write_files(struct json_span part)
             write_file(text_of(name), text_of(value));
 }
 
-static _Noreturn void execute(struct json_span part)
+[[noreturn]] static void execute(struct json_span part)
 {
     const char *program = text_of(events_field(part, "program"));
     const struct json_span command = events_field(part, "command"),
@@ -145,7 +145,7 @@ static void repeat_setup(struct json_span setup)
 }
 
 /* The host stays up, so that it closes the connections of the last attempt. */
-static _Noreturn void run_only_setup(struct json_span setup)
+[[noreturn]] static void run_only_setup(struct json_span setup)
 {
     repeat_setup(setup);
     for (;;)

@@ -13,6 +13,6 @@ char *text_of(struct json_span value);
 void write_file(char *path, const char *text);
 
 /* Takes the value of `server` of the event `start`. */
-_Noreturn void command_run(struct json_span server);
+[[noreturn]] void command_run(struct json_span server);
 
 #endif

@@ -2,8 +2,6 @@
 #ifndef CONCLAVE_NATIVE_CONFINE_H
 #define CONCLAVE_NATIVE_CONFINE_H
 
-#include <stdbool.h>
-
 /* Takes real sockets away, and makes addresses repeat. Returns what the machine lacks, or NULL. Go
  * chooses the addresses of its heap itself, so it can do without that. */
 const char *confine_process(bool is_go);

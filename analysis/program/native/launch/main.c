@@ -233,7 +233,7 @@ static void begin_life(struct json_span start)
 
 /* Only the holder of the baton leaves the shared state to us. If another process has died, the
  * holder still runs. */
-static _Noreturn void report_accident(pid_t id, int status)
+[[noreturn]] static void report_accident(pid_t id, int status)
 {
     if (id != __atomic_load_n(&machine->baton_holder, __ATOMIC_SEQ_CST))
         machine_end_run(GAP_KEY, (char[]){"the host has killed a process of the node"});

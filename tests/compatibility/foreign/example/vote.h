@@ -3,7 +3,6 @@
 #ifndef VOTE_H
 #define VOTE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define VOTE_NOBODY (-1)
