@@ -110,16 +110,14 @@ static void initiate(struct echo *e, struct node *self)
 
 /* ---- Callbacks ------------------------------------------------------------------------------- */
 
-static size_t state_size(const void *config, unsigned nodes)
+static size_t state_size(const void *, unsigned nodes)
 {
-    (void) config;
     return sizeof(struct echo) + heard_size(nodes);
 }
 
-static void on_start(void *state, struct node *self, const void *config, const void *durable)
+static void on_start(void *state, struct node *self, const void *, const void *)
 {
     struct echo *e = state;
-    (void) config, (void) durable;
     e->id = node_self(self);
     e->wave = e->parent = e->leader = NODE_NONE;
     if (node_may_campaign(self))
@@ -138,9 +136,8 @@ static void on_message(void *state, struct node *self, const struct message *mes
         on_elected(e, self, message->from, m->initiator);
 }
 
-static void on_timer(void *state, struct node *self, unsigned timer)
+static void on_timer(void *, struct node *, unsigned)
 {
-    (void) state, (void) self, (void) timer;
     sim_unreachable();
 }
 

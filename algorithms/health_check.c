@@ -158,9 +158,8 @@ static void forget_primary(struct health_check_state *s, struct node *self)
     node_follow(self, s->epoch, NODE_NONE);
 }
 
-static void on_timer(void *state, struct node *self, unsigned timer)
+static void on_timer(void *state, struct node *self, unsigned)
 {
-    (void) timer;
     struct health_check_state *s = state;
     if (s->primary != NODE_NONE && s->primary != s->self && is_dead(s, self, s->primary))
         forget_primary(s, self);
@@ -238,10 +237,9 @@ static void on_message(void *state, struct node *self, const struct message *m)
 
 /* ---- Start and stop -------------------------------------------------------------------------- */
 
-static void on_start(void *state, struct node *self, const void *config, const void *durable)
+static void on_start(void *state, struct node *self, const void *config, const void *)
 {
     struct health_check_state *s = state;
-    (void) durable;
     s->config = config;
     s->self = node_self(self);
     s->count = node_count(self);
@@ -252,10 +250,10 @@ static void on_start(void *state, struct node *self, const void *config, const v
     node_set_timer(self, HEALTH_TIMER_CHECK, interval - node_phase(self, interval));
 }
 
-static void on_admin(void *state, struct node *self, enum admin_command command, node_id target)
+static void on_admin(void *state, struct node *self, enum admin_command command, node_id)
 {
     struct health_check_state *s = state;
-    (void) target; /* the line of succession decides who is next */
+    /* the line of succession decides who is next */
     if (command != ADMIN_STOP)
         return;
     if (s->primary == s->self) {
@@ -276,16 +274,14 @@ static struct node_view view(const void *state)
                               .term = s->epoch};
 }
 
-static size_t state_size(const void *config, unsigned nodes)
+static size_t state_size(const void *, unsigned nodes)
 {
-    (void) config;
     return sizeof(struct health_check_state) + nodes * sizeof(uint32_t);
 }
 
-static const char *check(const void *config, unsigned nodes, const char **option)
+static const char *check(const void *config, unsigned, const char **option)
 {
     const struct health_check_config *c = config;
-    (void) nodes;
     *option = "check_interval";
     if (c->check_interval <= 0)
         return "must be greater than 0";
@@ -293,18 +289,16 @@ static const char *check(const void *config, unsigned nodes, const char **option
     return c->failures == 0 ? "must be at least 1" : NULL;
 }
 
-static sim_ns patience(const void *config, unsigned nodes)
+static sim_ns patience(const void *config, unsigned)
 {
     const struct health_check_config *c = config;
-    (void) nodes;
     return sim_times(c->check_interval, c->failures);
 }
 
 /* First, the standbys must notice which nodes are dead, or two primaries must meet. */
-static sim_ns liveness_bound(const void *config, unsigned nodes)
+static sim_ns liveness_bound(const void *config, unsigned)
 {
     const struct health_check_config *c = config;
-    (void) nodes;
     return sim_times(c->check_interval, 3 * ((int64_t) c->failures + 2));
 }
 

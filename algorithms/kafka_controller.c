@@ -214,10 +214,8 @@ static void on_update_metadata_response(const struct kafka_broker *b,
 
 /* ---- Callbacks ----------------------------------------------------------------------------- */
 
-static size_t kafka_state_size(const void *config, unsigned nodes)
+static size_t kafka_state_size(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return sizeof(struct kafka_broker);
 }
 

@@ -238,22 +238,19 @@ static struct node_view view(const void *state)
                               .term = s->epoch};
 }
 
-static size_t state_size(const void *config, unsigned nodes)
+static size_t state_size(const void *, unsigned nodes)
 {
-    (void) config;
     return sizeof(struct manual_failover_state) + nodes * sizeof(uint32_t);
 }
 
-static unsigned services(const void *config)
+static unsigned services(const void *)
 {
-    (void) config;
     return 1;
 }
 
-static const char *check(const void *config, unsigned nodes, const char **option)
+static const char *check(const void *config, unsigned, const char **option)
 {
     const struct manual_failover_config *c = config;
-    (void) nodes;
     *option = "check_interval";
     if (c->check_interval <= 0)
         return "must be greater than 0";
@@ -261,17 +258,15 @@ static const char *check(const void *config, unsigned nodes, const char **option
     return c->failures == 0 ? "must be at least 1" : NULL;
 }
 
-static sim_ns patience(const void *config, unsigned nodes)
+static sim_ns patience(const void *config, unsigned)
 {
     const struct manual_failover_config *c = config;
-    (void) nodes;
     return sim_add(sim_times(c->check_interval, c->failures), c->reaction_time.max);
 }
 
-static sim_ns liveness_bound(const void *config, unsigned nodes)
+static sim_ns liveness_bound(const void *config, unsigned)
 {
     const struct manual_failover_config *c = config;
-    (void) nodes;
     return sim_add(sim_times(c->check_interval, 2 * ((int64_t) c->failures + 2)),
                    sim_times(c->reaction_time.max, 2));
 }

@@ -319,10 +319,9 @@ static void run_script(struct vrrp *v, struct node *self)
 /* ---- Callbacks ------------------------------------------------------------------------------- */
 
 /* The first run of the script decides, whatever `fall` and `rise` say (vrrp_init_script()). */
-static void on_start(void *state, struct node *self, const void *config, const void *durable)
+static void on_start(void *state, struct node *self, const void *config, const void *)
 {
     struct vrrp *v = state;
-    (void) durable;
     v->config = config;
     v->self = node_self(self);
     v->master = v->rival = NODE_NONE;
@@ -374,10 +373,10 @@ static void on_timer(void *state, struct node *self, unsigned timer)
     node_set_timer(self, VRRP_TIMER_ADVERT, v->config->advert_int);
 }
 
-static void on_admin(void *state, struct node *self, enum admin_command command, node_id target)
+static void on_admin(void *state, struct node *self, enum admin_command command, node_id)
 {
     struct vrrp *v = state;
-    (void) target; /* the priorities decide who is next */
+    /* the priorities decide who is next */
     if (command != ADMIN_STOP)
         return;
     give_address_up(v, self, STEP_DOWN_STOP);
@@ -395,17 +394,14 @@ static struct node_view view(const void *state)
 
 /* ---- What it declares ------------------------------------------------------------------------ */
 
-static size_t state_size(const void *config, unsigned nodes)
+static size_t state_size(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return sizeof(struct vrrp);
 }
 
-static const char *check(const void *config, unsigned nodes, const char **option)
+static const char *check(const void *config, unsigned, const char **option)
 {
     const struct vrrp_config *c = config;
-    (void) nodes;
     *option = "advert_int";
     if (c->version == VRRP_VERSION_2 && (c->advert_int < SECOND || c->advert_int % SECOND != 0))
         return "must be whole seconds; or use version 3";
@@ -430,10 +426,9 @@ static const char *check(const void *config, unsigned nodes, const char **option
     return c->preempt_delay < 0 ? "must not be negative" : NULL;
 }
 
-static sim_ns patience(const void *config, unsigned nodes)
+static sim_ns patience(const void *config, unsigned)
 {
     const struct vrrp_config *c = config;
-    (void) nodes;
     return sim_add(sim_times(c->advert_int, c->down_timer_adverts),
                    c->version == VRRP_VERSION_3 ? c->advert_int : SECOND);
 }

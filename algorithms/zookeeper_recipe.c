@@ -122,11 +122,10 @@ static void on_answer(void *state, struct node *self, const struct zookeeper_res
 
 /* ---- Events of the session ------------------------------------------------------------------- */
 
-static void on_new_session(void *state, struct node *self)
+static void on_new_session(void *state, struct node *)
 {
     struct recipe_candidate *c = state;
     sim_assert(c->client.role == ROLE_FOLLOWER);
-    (void) self;
     c->asked = c->next_in_line = false;
     c->czxid = 0;
     c->term = 0; /* the next server may know less than the last one */
@@ -190,10 +189,8 @@ static const struct zookeeper_rules rules = {.ping_reads = ZOOKEEPER_CHILDREN,
 
 /* ---- Callbacks ----------------------------------------------------------------------------- */
 
-static size_t recipe_state_size(const void *config, unsigned nodes)
+static size_t recipe_state_size(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return sizeof(struct recipe_candidate);
 }
 

@@ -129,9 +129,8 @@ static void on_prepare(struct ble *b, struct node *self, node_id from, const str
     node_send_after_sync(self, from, BLE_PROMISE, &(struct promise){.n = m->n});
 }
 
-static void on_promise(struct ble *b, struct node *self, node_id from, const struct promise *m)
+static void on_promise(struct ble *b, struct node *, node_id from, const struct promise *m)
 {
-    (void) self;
     sim_assert(from != b->self);
     if (b->leader == b->self && m->n == b->durable.seen.n)
         ble_set_add(ble_promised(b), from);

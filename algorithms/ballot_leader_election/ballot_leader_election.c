@@ -120,17 +120,16 @@ static void on_message(void *state, struct node *self, const struct message *m)
     sim_unreachable();
 }
 
-static void on_timer(void *state, struct node *self, unsigned timer)
+static void on_timer(void *state, struct node *self, unsigned)
 {
-    (void) timer;
     struct ble *b = state;
     rule_of(b)->end_round(b, self);
 }
 
-static void on_admin(void *state, struct node *self, enum admin_command command, node_id target)
+static void on_admin(void *state, struct node *self, enum admin_command command, node_id)
 {
     struct ble *b = state;
-    (void) target; /* only the ballots decide who leads */
+    /* only the ballots decide who leads */
     if (command != ADMIN_STOP)
         return;
     rule_of(b)->stop(b, self);
@@ -175,17 +174,15 @@ static uint32_t promises_with(const void *config, unsigned nodes)
     return invariants | EVENTUAL_LEADER | (c->takeover == TAKEOVER_ALONE ? EVENTUAL_AGREEMENT : 0);
 }
 
-static sim_ns patience(const void *config, unsigned nodes)
+static sim_ns patience(const void *config, unsigned)
 {
     const struct ble_config *c = config;
-    (void) nodes;
     return c->heartbeat_delay;
 }
 
 /* The paper claims four rounds. Clock drift and late replies may cost as much again. */
-static sim_ns liveness_bound(const void *config, unsigned nodes)
+static sim_ns liveness_bound(const void *config, unsigned)
 {
-    (void) nodes;
     const struct ble_config *c = config;
     return sim_add(sim_times(c->heartbeat_delay, 8), breaker_delay(&c->breaker));
 }

@@ -148,23 +148,20 @@ static const struct message_kind messages[FLE_MESSAGE_COUNT] = {
 
 static const char *const timers[] = {"notification", "limit", "tick", "resend", "exit"};
 
-static size_t state_size(const void *config, unsigned nodes)
+static size_t state_size(const void *config, unsigned)
 {
     const struct fle_config *c = config;
-    (void) nodes;
     return sizeof(struct fle) + detector_size(&c->detector);
 }
 
-static size_t workspace_size(const void *config, unsigned nodes)
+static size_t workspace_size(const void *, unsigned nodes)
 {
-    (void) config;
     return sizeof(struct fle_workspace) + nodes * sizeof(struct fle_peer);
 }
 
-static const char *check(const void *config, unsigned nodes, const char **option)
+static const char *check(const void *config, unsigned, const char **option)
 {
     const struct fle_config *c = config;
-    (void) nodes;
     const struct {
         const char *name;
         int64_t value;
@@ -188,19 +185,17 @@ static const char *check(const void *config, unsigned nodes, const char **option
     return detector_check(&c->detector, option);
 }
 
-static sim_ns patience(const void *config, unsigned nodes)
+static sim_ns patience(const void *config, unsigned)
 {
     const struct fle_config *c = config;
-    (void) nodes;
     return sim_times(c->tick_time, c->sync_limit);
 }
 
 /* The longest silence of a server that looks for a leader, a leader that loses its quorum, and
  * three steps until the next leader has one; all this three times. */
-static sim_ns liveness_bound(const void *config, unsigned nodes)
+static sim_ns liveness_bound(const void *config, unsigned)
 {
     const struct fle_config *c = config;
-    (void) nodes;
     sim_ns ticks = sim_times(c->tick_time, 3 * (int64_t) c->init_limit + c->sync_limit + 2);
     sim_ns silence = sim_add(c->max_notification_interval, c->finalize_wait);
     return sim_times(sim_add(ticks, silence), 3);
@@ -411,10 +406,9 @@ static void on_disconnect(void *state, struct node *self, node_id peer)
 }
 
 /* ZooKeeper has no transfer of leadership. */
-static void on_admin(void *state, struct node *self, enum admin_command command, node_id target)
+static void on_admin(void *state, struct node *self, enum admin_command command, node_id)
 {
     struct fle *f = state;
-    (void) target;
     if (command != ADMIN_STOP || f->exiting)
         return;
     if (f->config->exit_delay == 0)
@@ -445,10 +439,8 @@ static struct node_view view(const void *state)
 }
 
 /* A server of weight 0 is an observer, and has no vote. */
-static struct leader_needs needs(const void *config, unsigned nodes)
+static struct leader_needs needs(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return (struct leader_needs){.what = NEEDS_WEIGHT};
 }
 

@@ -380,7 +380,6 @@ void fle_on_learner_closed(struct fle *f, struct node *self, node_id from,
 {
     sim_assert(from != f->self);
     struct fle_peer *p = &fle_work(self)->peers[from];
-    (void) f;
     if (p->connection == m->connection)
         p->connected = p->synced = false;
 }

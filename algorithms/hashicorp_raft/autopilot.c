@@ -229,10 +229,8 @@ static void on_timer(void *state, struct node *self, unsigned timer)
         steer(s, self);
 }
 
-static size_t state_size(const void *config, unsigned nodes)
+static size_t state_size(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return sizeof(struct server);
 }
 

@@ -431,22 +431,18 @@ static struct node_view view(const void *state)
 
 /* ---- What it declares ------------------------------------------------------------------------ */
 
-static size_t state_size(const void *config, unsigned nodes)
+static size_t state_size(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return sizeof(struct hashicorp_raft);
 }
 
-static size_t workspace_size(const void *config, unsigned nodes)
+static size_t workspace_size(const void *, unsigned nodes)
 {
-    (void) config;
     return raft_paths_offset(nodes) + nodes * sizeof(struct hashicorp_peer);
 }
 
-static sim_ns patience(const void *config, unsigned nodes)
+static sim_ns patience(const void *config, unsigned)
 {
-    (void) nodes;
     return hashicorp_random_timeout(((const struct hashicorp_config *) config)->heartbeat_timeout)
         .max;
 }

@@ -80,10 +80,9 @@ const struct field hashicorp_options[] = {
 };
 
 /* ValidateConfig() in config.go. */
-const char *hashicorp_check(const void *config, unsigned nodes, const char **option)
+const char *hashicorp_check(const void *config, unsigned, const char **option)
 {
     const struct hashicorp_config *c = config;
-    (void) nodes;
     *option = "heartbeat_timeout";
     if (c->heartbeat_timeout < 5 * MILLISECOND)
         return "must be at least 5ms";

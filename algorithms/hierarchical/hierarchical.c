@@ -473,10 +473,9 @@ static size_t durable_size_with(const void *config, unsigned nodes)
     return guest_durable_size(&c->regional_election, &host);
 }
 
-static const char *check(const void *config, unsigned nodes, const char **option)
+static const char *check(const void *config, unsigned, const char **option)
 {
     const struct hierarchical_config *c = config;
-    (void) nodes;
     *option = "regional_heartbeat_interval";
     if (c->regional_heartbeat_interval <= 0)
         return "must be longer than 0ms";
@@ -499,11 +498,10 @@ static bool is_spread(struct sim_range r)
 
 /* A healthy majority of all nodes need not include majorities in a majority of regions, nor a
  * majority in each region. */
-static uint32_t promises_with(const void *config, unsigned nodes)
+static uint32_t promises_with(const void *config, unsigned)
 {
     const struct hierarchical_config *c = config;
     uint32_t invariants = ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_OF_TERM;
-    (void) nodes;
     if (c->quorum == HIERARCHICAL_QUORUM_REGIONS)
         return invariants;
     invariants |= LEADER_HAS_QUORUM;
@@ -514,10 +512,9 @@ static uint32_t promises_with(const void *config, unsigned nodes)
     return invariants;
 }
 
-static sim_ns patience(const void *config, unsigned nodes)
+static sim_ns patience(const void *config, unsigned)
 {
     const struct hierarchical_config *c = config;
-    (void) nodes;
     return c->global_election_timeout.max;
 }
 
@@ -526,10 +523,9 @@ static sim_ns least_patience(const void *config)
     return ((const struct hierarchical_config *) config)->global_election_timeout.min;
 }
 
-static sim_ns liveness_bound(const void *config, unsigned nodes)
+static sim_ns liveness_bound(const void *config, unsigned)
 {
     const struct hierarchical_config *c = config;
-    (void) nodes;
     sim_ns regional = sim_add(c->regional_election_timeout.max, c->regional_heartbeat_interval);
     sim_ns global = sim_add(c->global_election_timeout.max, c->global_heartbeat_interval);
     sim_ns plain = sim_times(sim_add(regional, sim_add(global, c->gather_timeout)), 12);
@@ -540,10 +536,9 @@ static sim_ns liveness_bound(const void *config, unsigned nodes)
     return sim_add(plain, sim_add(later, breaker_delay(&c->detector.breaker)));
 }
 
-static struct leader_needs needs(const void *config, unsigned nodes)
+static struct leader_needs needs(const void *config, unsigned)
 {
     const struct hierarchical_config *c = config;
-    (void) nodes;
     bool by_region = c->quorum == HIERARCHICAL_QUORUM_REGIONS;
     return (struct leader_needs){.what = by_region ? NEEDS_GROUPS : NEEDS_MAJORITY};
 }

@@ -509,10 +509,9 @@ static void on_start(void *state, struct node *self, const void *config, const v
 
 /* The coordinator is the node that invited the others, so there is no leadership to transfer and no
  * leader to forget. */
-static void on_admin(void *state, struct node *self, enum admin_command command, node_id target)
+static void on_admin(void *state, struct node *self, enum admin_command command, node_id)
 {
     struct invitation *v = state;
-    (void) target;
     if (command != ADMIN_STOP)
         return;
     if (is_coordinator(v) && v->config->handoff)
@@ -547,10 +546,9 @@ static size_t state_size(const void *config, unsigned nodes)
            + detector_size(&c->detector);
 }
 
-static struct leader_needs invitation_needs(const void *config, unsigned nodes)
+static struct leader_needs invitation_needs(const void *config, unsigned)
 {
     const struct invitation_config *c = config;
-    (void) nodes;
     return (struct leader_needs){.what = c->require_majority ? NEEDS_MAJORITY : NEEDS_NOBODY};
 }
 

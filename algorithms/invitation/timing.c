@@ -32,10 +32,9 @@ const struct field invitation_options[INVITATION_OPTIONS] = {
     DETECTOR_OPTIONS(struct invitation_config, detector),
 };
 
-const char *invitation_check(const void *config, unsigned nodes, const char **option)
+const char *invitation_check(const void *config, unsigned, const char **option)
 {
     const struct invitation_config *c = config;
-    (void) nodes;
     *option = "check_interval";
     if (c->check_interval <= 0)
         return "must be longer than 0ms";
@@ -52,11 +51,10 @@ const char *invitation_check(const void *config, unsigned nodes, const char **op
 /* Without merge_delay, coordinators that look for each other at the same time also invite each
  * other at the same time, and none accepts, again and again. The delay must be as long as an
  * invitation travels. */
-uint32_t invitation_promises_with(const void *config, unsigned nodes)
+uint32_t invitation_promises_with(const void *config, unsigned)
 {
     const struct invitation_config *c = config;
     uint32_t invariants = ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_OF_TERM;
-    (void) nodes;
     if (c->require_majority)
         invariants |= LEADER_HAS_QUORUM;
     if (c->merge_delay >= c->answer_timeout)
@@ -64,10 +62,9 @@ uint32_t invitation_promises_with(const void *config, unsigned nodes)
     return invariants;
 }
 
-sim_ns invitation_election_timeout(const void *config, unsigned nodes)
+sim_ns invitation_election_timeout(const void *config, unsigned)
 {
     const struct invitation_config *c = config;
-    (void) nodes;
     return sim_add(c->watch_interval, sim_times(c->answer_timeout, c->attempts));
 }
 

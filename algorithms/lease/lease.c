@@ -38,18 +38,15 @@ static unsigned lease_services(const void *config)
     return object_store_nodes(c->store, c->store_nodes);
 }
 
-static size_t lease_state_size(const void *config, unsigned nodes)
+static size_t lease_state_size(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return sizeof(struct lease_node);
 }
 
 /* NewLeaderElector() of client-go, in its order. */
-static const char *lease_check(const void *config, unsigned nodes, const char **option)
+static const char *lease_check(const void *config, unsigned, const char **option)
 {
     const struct lease_config *c = config;
-    (void) nodes;
     *option = "enforce_deadline";
     if (c->validate && !c->enforce_deadline)
         return "must be true for client-go; `algorithm: lease` can simulate other clients";
@@ -169,10 +166,9 @@ static sim_ns longest_leadership(const struct lease_config *c)
  * one lost answer delays a renewal by 5 s, and 5 s + 2 s + 10 s is more than 15 s. With
  * ReleaseOnCancel no times do: the store applies a release, and the holder works on until the
  * answer comes. */
-static uint32_t lease_promises_with(const void *config, unsigned nodes)
+static uint32_t lease_promises_with(const void *config, unsigned)
 {
     const struct lease_config *c = config;
-    (void) nodes;
     if (expires_between_renewals(c))
         return ELECTION_SAFETY;
     uint32_t invariants = ELECTION_SAFETY | EVENTUAL_LEADER | EVENTUAL_AGREEMENT;
@@ -196,17 +192,15 @@ static sim_ns lease_skew_bound(const void *config)
 
 /* A failed holder's lease must expire. Other candidates may have seen its last renewal late, and
  * may try again late. */
-static sim_ns lease_election_timeout(const void *config, unsigned nodes)
+static sim_ns lease_election_timeout(const void *config, unsigned)
 {
     const struct lease_config *c = config;
-    (void) nodes;
     return c->lease_duration;
 }
 
-static sim_ns lease_liveness_bound(const void *config, unsigned nodes)
+static sim_ns lease_liveness_bound(const void *config, unsigned)
 {
     const struct lease_config *c = config;
-    (void) nodes;
     sim_ns retry = sim_add(c->retry_period, sim_times(c->retry_period, c->jitter_factor) / 1000);
     /* a busy candidate waits up to twice as long, and so does a leader that gave the lease back */
     if (c->load.aware)
@@ -267,11 +261,9 @@ static void lease_on_disconnect(void *state, struct node *self, node_id peer)
     elector_on_timer(&n->elector, self, TIMER_REQUEST);
 }
 
-static void lease_on_admin(void *state, struct node *self, enum admin_command command,
-                           node_id target)
+static void lease_on_admin(void *state, struct node *self, enum admin_command command, node_id)
 {
     struct lease_node *n = state;
-    (void) target;
     switch (command) {
     /* client-go has no transfer, and followers follow the record in the store */
     case ADMIN_TRANSFER:

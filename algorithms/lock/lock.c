@@ -72,10 +72,8 @@ static sim_ns gives_up_after(const void *config)
     return lock_counts_from_answer(c) ? c->answer_deadline.min : lock_renew_deadline(c);
 }
 
-static size_t lock_state_size(const void *config, unsigned nodes)
+static size_t lock_state_size(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return sizeof(struct lock_node);
 }
 
@@ -85,10 +83,9 @@ static unsigned lock_services(const void *config)
     return object_store_nodes(c->store, c->store_nodes);
 }
 
-static const char *lock_check(const void *config, unsigned nodes, const char **option)
+static const char *lock_check(const void *config, unsigned, const char **option)
 {
     const struct lock_config *c = config;
-    (void) nodes;
     *option = "ttl";
     if (c->ttl > 0 && c->ttl < MILLISECOND)
         return "must be at least 1ms, or 0s for a lock that never expires";
@@ -114,10 +111,9 @@ static bool stops_before_successor(const struct lock_config *c)
 
 /* A key depends on the store's wall clock, and a connection can close at any time. Clients that
  * stay with a failed server never get the lock. */
-static uint32_t lock_promises_with(const void *config, unsigned nodes)
+static uint32_t lock_promises_with(const void *config, unsigned)
 {
     const struct lock_config *c = config;
-    (void) nodes;
     uint32_t invariants = c->stored_as == STORED_AS_VOLATILE_KEY ? 0 : ELECTION_SAFETY;
     const bool checks_owner = c->renewal_checks_owner && c->release_checks_owner;
     if (c->steps_down != STEPS_DOWN_AT_DEADLINE || !checks_owner)
@@ -132,15 +128,13 @@ static uint32_t lock_promises_with(const void *config, unsigned nodes)
     return invariants;
 }
 
-static int64_t lock_drift_bound(const void *config)
+static int64_t lock_drift_bound(const void *)
 {
-    (void) config;
     return DRIFT_BOUND_PPB;
 }
 
-static sim_ns lock_election_timeout(const void *config, unsigned nodes)
+static sim_ns lock_election_timeout(const void *config, unsigned)
 {
-    (void) nodes;
     return free_after(config);
 }
 
@@ -187,11 +181,9 @@ static void lock_on_timer(void *state, struct node *self, unsigned timer)
         lock_client_on_timer(&n->client, self, (enum lock_timer) timer);
 }
 
-static void lock_on_admin(void *state, struct node *self, enum admin_command command,
-                          node_id target)
+static void lock_on_admin(void *state, struct node *self, enum admin_command command, node_id)
 {
     struct lock_node *n = state;
-    (void) target;
     if (command != ADMIN_STOP)
         return;
     if (n->is_store)

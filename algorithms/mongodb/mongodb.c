@@ -233,9 +233,8 @@ static uint32_t promises_with(const void *config, unsigned nodes)
     return invariants;
 }
 
-static sim_ns patience(const void *config, unsigned nodes)
+static sim_ns patience(const void *config, unsigned)
 {
-    (void) nodes;
     const struct mongodb_config *c = config;
     return sim_add(c->election_timeout, longest_offset(c));
 }

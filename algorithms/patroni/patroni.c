@@ -170,15 +170,13 @@ struct patroni_node {
     bool tagged[]; /* of `member` */
 };
 
-static size_t state_size(const void *config, unsigned nodes)
+static size_t state_size(const void *, unsigned nodes)
 {
-    (void) config;
     return sizeof(struct patroni_node) + nodes * sizeof(bool);
 }
 
-static size_t workspace_size(const void *config, unsigned nodes)
+static size_t workspace_size(const void *, unsigned nodes)
 {
-    (void) config;
     return nodes * (sizeof(struct lagging_replica) + sizeof(struct patroni_stream) + sizeof(bool));
 }
 
@@ -209,42 +207,37 @@ static const char *check(const void *config, unsigned nodes, const char **option
 
 /* Before 3.2, Patroni accepts a ttl that runs out in each loop. In synchronous_mode, a majority
  * may lack both members that may lead. */
-static uint32_t promises_with(const void *config, unsigned nodes)
+static uint32_t promises_with(const void *config, unsigned)
 {
     const struct patroni_config *c = config;
-    (void) nodes;
     return c->ttl <= c->loop_wait || c->nofailover || c->synchronous_mode
                ? ELECTION_SAFETY
                : patroni_algorithm.promises;
 }
 
 /* With failsafe_mode, a leader can do without the store. */
-static struct leader_needs needs(const void *config, unsigned nodes)
+static struct leader_needs needs(const void *config, unsigned)
 {
-    (void) nodes;
     const struct patroni_config *c = config;
     return (struct leader_needs){.what = c->failsafe_mode ? NEEDS_NOBODY : NEEDS_STORE};
 }
 
 /* An old primary cannot commit once its standby has left it. */
-static enum operation_guard natural_guard(const void *config, unsigned nodes)
+static enum operation_guard natural_guard(const void *config, unsigned)
 {
-    (void) nodes;
     return ((const struct patroni_config *) config)->synchronous_mode ? GUARD_QUORUM : GUARD_NONE;
 }
 
-static sim_ns patience(const void *config, unsigned nodes)
+static sim_ns patience(const void *config, unsigned)
 {
-    (void) nodes;
     return ((const struct patroni_config *) config)->ttl;
 }
 
 /* The key of a dead leader runs out. Then there may be a lost race, and a store that does not
  * answer in time. */
-static sim_ns liveness_bound(const void *config, unsigned nodes)
+static sim_ns liveness_bound(const void *config, unsigned)
 {
     const struct patroni_config *c = config;
-    (void) nodes;
     const sim_ns each_node = sim_add(sim_times(c->store_election_timeout.max, 5), c->loop_wait);
     const sim_ns key = sim_add(c->ttl, sim_times(each_node, services(c) - 1));
     return sim_add(sim_add(key, sim_times(c->loop_wait, 4)),

@@ -174,9 +174,8 @@ static const char *check(const void *config, unsigned nodes, const char **option
     return wrong != NULL ? wrong : detector_check(&c->detector, option);
 }
 
-static uint32_t promises_with(const void *config, unsigned nodes)
+static uint32_t promises_with(const void *config, unsigned)
 {
-    (void) nodes;
     const struct raft_config *c = config;
     const struct raft_rules rules = raft_rules_of(c);
     uint32_t invariants = ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_HAS_QUORUM
@@ -208,16 +207,14 @@ static int64_t drift_bound(const void *config)
     return leader_lease_drift(c->clock_drift_bound);
 }
 
-static sim_ns patience(const void *config, unsigned nodes)
+static sim_ns patience(const void *config, unsigned)
 {
     const struct raft_config *c = config;
-    (void) nodes;
     return c->election_timeout.max;
 }
 
-static sim_ns liveness_bound(const void *config, unsigned nodes)
+static sim_ns liveness_bound(const void *config, unsigned)
 {
-    (void) nodes;
     const struct raft_config *c = config;
     sim_ns longest = c->election_timeout.max > c->candidate_timeout.max ? c->election_timeout.max
                                                                         : c->candidate_timeout.max;

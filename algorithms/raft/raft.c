@@ -245,9 +245,8 @@ void raft_on_message(void *state, struct node *self, const struct message *m)
         on_message(r, self, m);
 }
 
-void raft_on_disconnect(void *state, struct node *self, node_id peer)
+void raft_on_disconnect(void *state, struct node *, node_id peer)
 {
-    (void) self;
     struct raft *r = state;
     if (r->rules.prefers_longest_connected)
         r->extras->streams->to[peer].since = 0;

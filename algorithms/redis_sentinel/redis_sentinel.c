@@ -133,10 +133,8 @@ struct redis_sentinel_node {
     };
 };
 
-static size_t state_size(const void *config, unsigned nodes)
+static size_t state_size(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return sizeof(struct redis_sentinel_node);
 }
 
@@ -177,10 +175,9 @@ static const char *check(const void *config, unsigned nodes, const char **option
 
 /* After a failover, a sentinel may connect to the new master only a second later. If that is longer
  * than `down_after`, the next failover follows, and so on (see sentinel_switch_master()). */
-static uint32_t promises_with(const void *config, unsigned nodes)
+static uint32_t promises_with(const void *config, unsigned)
 {
     const struct redis_sentinel_config *c = config;
-    (void) nodes;
     if (c->quorum > c->sentinels || c->parallel_syncs == 0)
         return 0; /* Redis accepts both, but then no failover begins, or none ends in time */
     return c->down_after >= 1500 * MILLISECOND ? EVENTUAL_LEADER | EVENTUAL_AGREEMENT : 0;
@@ -195,18 +192,16 @@ static struct leader_needs needs(const void *config, unsigned nodes)
     return (struct leader_needs){.what = NEEDS_COUNT, .count = c->min_replicas_to_write + 1};
 }
 
-static sim_ns patience(const void *config, unsigned nodes)
+static sim_ns patience(const void *config, unsigned)
 {
-    (void) nodes;
     return ((const struct redis_sentinel_config *) config)->down_after;
 }
 
 /* Sentinels may still be in TILT mode, and wait after a failover that failed. Then there may be a
  * split vote, a promotion that gets lost, and replicas that follow a wrong master. */
-static sim_ns liveness_bound(const void *config, unsigned nodes)
+static sim_ns liveness_bound(const void *config, unsigned)
 {
     const struct redis_sentinel_config *c = config;
-    (void) nodes;
     sim_ns watching = sim_add(sim_add(c->tilt_period, c->down_after), 4 * c->info_period);
     sim_ns failing = sim_add(2 * c->election_timeout, sim_times(c->failover_timeout, 8));
     return sim_add(sim_add(watching, failing), sim_add(4 * c->publish_period, 10 * SECOND));
@@ -262,10 +257,9 @@ static void on_operation(void *state, struct node *self, uint64_t operation)
 
 /* An operator tells the first sentinel to make a failover. The sentinel chooses the new master, and
  * asks nobody. */
-static void on_admin(void *state, struct node *self, enum admin_command command, node_id target)
+static void on_admin(void *state, struct node *self, enum admin_command command, node_id)
 {
     struct redis_sentinel_node *n = state;
-    (void) target;
     switch (command) {
     case ADMIN_FORGET_LEADER:
         return;
@@ -304,11 +298,10 @@ static const struct timer_words timer_words[] = {
     {.timer = NULL},
 };
 
-static const char *obstacle(const void *state, const struct node *self)
+static const char *obstacle(const void *state, const struct node *)
 {
     const struct redis_sentinel_node *n = state;
     const struct sentinel *s = &n->sentinel;
-    (void) self;
     if (!n->is_sentinel)
         return NULL;
     if (s->tilt_since != SENTINEL_NEVER)

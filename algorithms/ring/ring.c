@@ -360,9 +360,8 @@ static void on_election_timer(struct ring *r, struct node *self)
 
 /* ---- Callbacks ------------------------------------------------------------------------------- */
 
-size_t ring_state_size(const void *config, unsigned nodes)
+size_t ring_state_size(const void *config, unsigned)
 {
-    (void) nodes;
     const struct ring_config *c = config;
     return sizeof(struct ring) + detector_size(&c->detector);
 }
@@ -449,10 +448,9 @@ void ring_on_timer(void *state, struct node *self, unsigned timer)
     sim_unreachable();
 }
 
-void ring_on_admin(void *state, struct node *self, enum admin_command command, node_id target)
+void ring_on_admin(void *state, struct node *self, enum admin_command command, node_id)
 {
     struct ring *r = state;
-    (void) target;
     switch (command) {
     case ADMIN_TRANSFER: /* the highest rank leads, so there is nothing to hand over */
     case ADMIN_FORGET_LEADER:

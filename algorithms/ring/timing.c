@@ -69,10 +69,9 @@ sim_ns ring_election_timeout(const struct ring_config *c, unsigned nodes, uint32
 
 /* ---- What the algorithm declares ------------------------------------------------------------- */
 
-const char *ring_check(const void *config, unsigned nodes, const char **option)
+const char *ring_check(const void *config, unsigned, const char **option)
 {
     const struct ring_config *c = config;
-    (void) nodes;
     if (c->message_delay <= 0) {
         *option = "message_delay";
         return "must be positive: all timeouts follow from it";

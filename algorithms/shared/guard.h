@@ -5,18 +5,14 @@
 #include "sim/algorithm.h"
 
 /* The leader commits each write with its quorum. */
-static inline enum operation_guard guard_by_quorum(const void *config, unsigned nodes)
+static inline enum operation_guard guard_by_quorum(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return GUARD_QUORUM;
 }
 
 /* Each request carries the leader's term, and its receiver refuses an old term. */
-static inline enum operation_guard guard_by_fencing(const void *config, unsigned nodes)
+static inline enum operation_guard guard_by_fencing(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return GUARD_FENCING;
 }
 

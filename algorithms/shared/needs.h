@@ -5,18 +5,14 @@
 #include "sim/algorithm.h"
 
 /* A leader holds its leadership in a shared store. */
-static inline struct leader_needs needs_store(const void *config, unsigned nodes)
+static inline struct leader_needs needs_store(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return (struct leader_needs){.what = NEEDS_STORE};
 }
 
 /* A leader asks nobody, and goes on alone. */
-static inline struct leader_needs needs_nobody(const void *config, unsigned nodes)
+static inline struct leader_needs needs_nobody(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return (struct leader_needs){.what = NEEDS_NOBODY};
 }
 

@@ -79,10 +79,9 @@ uint32_t vr_promises_with(const void *config, unsigned nodes)
     return invariants;
 }
 
-sim_ns vr_election_timeout(const void *config, unsigned nodes)
+sim_ns vr_election_timeout(const void *config, unsigned)
 {
     const struct vr_config *c = config;
-    (void) nodes;
     return c->view_change_timeout;
 }
 

@@ -118,9 +118,8 @@ static void count_successor(const struct running *x, const struct run_record *re
     count_add_trace(&x->job->cell->counts[SYMPTOM_NO_SUCCESSOR], is_missing || is_late, is_missing);
 }
 
-static bool count_storm(void *count, const struct storm_row *storm)
+static bool count_storm(void *count, const struct storm_row *)
 {
-    (void) storm;
     ++*(uint32_t *) count;
     return true;
 }

@@ -26,13 +26,12 @@ struct variation {
 
 /* ---- Warnings -------------------------------------------------------------------------------- */
 
-static bool check(const struct cell_job *job, const struct column *column)
+static bool check(const struct cell_job *job, const struct column *)
 {
     struct bench *bench = job->bench;
     struct count *counts = job->cell->counts;
     struct advice_list list = {.skipped = ADVICE_ON_FILE};
     struct warning warning;
-    (void) column;
     advice_add(&list, job->scenario, true);
     job->cell->warnings = arena_array(bench->arena, bench->symptoms.capacity, sizeof(const char *));
     for (size_t i = 0; i < list.count; i++) {
@@ -292,11 +291,10 @@ static bool run_written(const struct cell_job *job, const struct column *column)
 }
 
 /* The cell stays empty if the scenario has no fault for it. */
-static bool run_meanwhile(const struct cell_job *job, const struct column *column)
+static bool run_meanwhile(const struct cell_job *job, const struct column *)
 {
     const struct bench *bench = job->bench;
     struct meanwhile_crash crash;
-    (void) column;
     if (!meanwhile_crash_of(bench->scenario, &crash) || crash.at + crash.length > bench->duration)
         return true;
     struct arena arena = {0};
@@ -422,12 +420,11 @@ static bool run_until(const struct cell_job *job, sim_ns duration, bool adds_fau
 }
 
 /* Aim: a longer timeout also holds if a lasting cause has had many chances to exhaust it. */
-static bool run_extended(const struct cell_job *job, const struct column *column)
+static bool run_extended(const struct cell_job *job, const struct column *)
 {
     const struct scenario *written = job->bench->scenario;
     const sim_ns duration = EXTENDED_TIMEOUTS * job->pace->timeout;
     const bool is_covered = duration <= frequent_duration(written); /* by another column */
-    (void) column;
     const bool good
         = is_covered || !has_lasting_condition(written) || run_until(job, duration, true);
     /* The user's goals are meant for the faults of one run. */
@@ -436,11 +433,10 @@ static bool run_extended(const struct cell_job *job, const struct column *column
 }
 
 /* Aim: a longer timeout gets no credit because the run ends before it can expire. */
-static bool run_completed(const struct cell_job *job, const struct column *column)
+static bool run_completed(const struct cell_job *job, const struct column *)
 {
     const struct scenario *written = job->bench->scenario;
     const sim_ns duration = end_of_effects(written, job->pace->timeout);
-    (void) column;
     return duration <= written->duration || run_until(job, duration, false);
 }
 

@@ -67,11 +67,10 @@ static struct rate_test test_of_cell(const struct cell_job *job)
     return (struct rate_test){RATE_GLANCE, {.per_day = gain}};
 }
 
-bool rates_measure(const struct cell_job *job, const struct column *column)
+bool rates_measure(const struct cell_job *job, const struct column *)
 {
     const struct rate *rate = &job->pace->rate;
     const struct rate_limit limit = job->bench->limit;
-    (void) column;
     if (!estimate(job, test_of_cell(job)))
         return false;
     job->cell->set = changes_for_estimate(job->bench);

@@ -20,15 +20,13 @@
 
 static volatile sig_atomic_t pipe_closed;
 
-static void note_closed_pipe(int signal_number)
+static void note_closed_pipe(int)
 {
-    (void) signal_number;
     pipe_closed = 1;
 }
 
-static void do_nothing(int signal_number)
+static void do_nothing(int)
 {
-    (void) signal_number;
 }
 
 /* Programs that we start would inherit SIG_IGN, but they do not inherit a handler. */

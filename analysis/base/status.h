@@ -17,9 +17,8 @@ enum exit_status {
 /* Prints "conclave: …" to standard error, and returns `status`. */
 #define cli_fail(status, ...) cli_ends_with(cli_say(__VA_ARGS__), status)
 int cli_say(const char *format, ...) __attribute__((format(printf, 1, 2)));
-static inline enum exit_status cli_ends_with(int said, enum exit_status status)
+static inline enum exit_status cli_ends_with(int, enum exit_status status)
 {
-    (void) said;
     return status;
 }
 

@@ -189,9 +189,8 @@ const struct command help_command = {
     .run = run,
 };
 
-static enum exit_status print_version(struct cli *cli)
+static enum exit_status print_version(struct cli *)
 {
-    (void) cli;
     text_printf("conclave %s+%s\n", CONCLAVE_VERSION, build_digest);
     return EXIT_WELL;
 }

@@ -60,9 +60,8 @@ static bool names_x_and_y(const struct text_table *t)
     return find_column(t, "x") != NO_COLUMN && find_column(t, "y") != NO_COLUMN;
 }
 
-static bool begins_rows(const struct text_table *above, struct slice line)
+static bool begins_rows(const struct text_table *above, struct slice)
 {
-    (void) line;
     return names_x_and_y(above);
 }
 

@@ -41,10 +41,9 @@ static void set_term(const struct watch *w, double term)
     chart_csv_row_end(w->s->chart);
 }
 
-static void read_last(void *context, const struct world *world, sim_ns now)
+static void read_last(void *context, const struct world *world, sim_ns)
 {
     const struct watch *w = context;
-    (void) now;
     if (w->last < w->count)
         set_term(w, (double) world_view(world, w->last).term);
 }

@@ -38,12 +38,10 @@ struct clash {
     bool found;
 };
 
-static void look_at_key(void *context, const char *path, const char *takes, const struct field *key)
+static void look_at_key(void *context, const char *path, const char *, const struct field *)
 {
     struct clash *clash = context;
     size_t length = strlen(clash->name);
-    (void) key;
-    (void) takes;
     if (strncmp(path, clash->name, length) == 0 && (path[length] == '\0' || path[length] == '.'))
         clash->found = true;
 }

@@ -222,9 +222,8 @@ static bool build_lab(struct program *p, struct lab *lab, struct failure *failur
     return good;
 }
 
-static const char *check_lab(const void *config, unsigned nodes, const char **option)
+static const char *check_lab(const void *config, unsigned, const char **option)
 {
-    (void) nodes;
     *option = "fresh_process";
     return ((const struct program_config *) config)->fresh_process
                ? "the nodes of a lab share one process, as under the course's tester"

@@ -447,11 +447,8 @@ static void add_full_name(struct full_names *found, const char *name)
                     name);
 }
 
-static void look_at_last_part(void *context, const char *path, const char *takes,
-                              const struct field *key)
+static void look_at_last_part(void *context, const char *path, const char *, const struct field *)
 {
-    (void) takes;
-    (void) key;
     add_full_name(context, path);
 }
 

@@ -94,12 +94,10 @@ struct inner_keys {
     unsigned count;
 };
 
-static void print_if_inside(void *context, const char *path, const char *takes,
-                            const struct field *key)
+static void print_if_inside(void *context, const char *path, const char *, const struct field *key)
 {
     struct inner_keys *inner = context;
     const size_t length = strlen(inner->path);
-    (void) takes;
     if (strncmp(path, inner->path, length) != 0 || path[length] != '.')
         return;
     if (inner->count++ == 0)

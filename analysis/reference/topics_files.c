@@ -107,9 +107,8 @@ void file_topic_visit(const char *topic, file_key_visitor *visit, void *context)
         list->visit(visit, context);
 }
 
-static void print_key(void *context, const char *name, const char *about)
+static void print_key(void *, const char *name, const char *about)
 {
-    (void) context;
     text_print_beside(phrase_format("  %s", name).text, about, 28, 68);
 }
 

@@ -254,11 +254,10 @@ static bool record_auto(bool is_auto, struct store *store, struct failure *failu
     return plan.variant_count > 0 || store_plan(store, &own, NULL, failure);
 }
 
-static bool keep(void *context, uint64_t index, struct run_record *record)
+static bool keep(void *context, uint64_t, struct run_record *record)
 {
     struct seed_work *w = context;
     struct suite *s = w->suite;
-    (void) index;
     if (record == NULL)
         return !is_storing(s) || store_queue_try(&w->queue) || go_on_without_db(w);
     if (record->result.status == WORLD_OUT_OF_MEMORY)

@@ -7,10 +7,9 @@
 #include "analysis/run/seeds.h"
 #include "analysis/runner/repeat.h"
 
-static bool pass_on(void *context, uint64_t index, struct run_record *record)
+static bool pass_on(void *context, uint64_t, struct run_record *record)
 {
     const struct test_request *request = context;
-    (void) index;
     return record == NULL || request->visit == NULL || request->visit(request->context, record);
 }
 

@@ -98,10 +98,9 @@ static sim_ns luck_of(const struct scenario *s)
     return origin != NULL && origin->is_server ? SERVER_WAIT : 0;
 }
 
-static void on_record(void *context, const struct world *world, const struct record *r)
+static void on_record(void *context, const struct world *, const struct record *r)
 {
     struct waiting *w = context;
-    (void) world;
     if (r->kind == RECORD_CAMPAIGNED) {
         w->campaigned_at = r->at;
     } else if (r->kind == RECORD_OPERATION) {

@@ -23,11 +23,10 @@ struct cursor {
     unsigned columns;
 };
 
-static int connect(sqlite3 *db, void *context, int count, const char *const *arguments,
-                   sqlite3_vtab **made, char **error)
+static int connect(sqlite3 *db, void *context, int, const char *const *, sqlite3_vtab **made,
+                   char **)
 {
     const struct bulk *bulk = context;
-    (void) count, (void) arguments, (void) error;
     sqlite3_str *sql = sqlite3_str_new(NULL);
     for (unsigned i = 0; i < bulk->columns; i++)
         sqlite3_str_appendf(sql, "%s%u", i == 0 ? "CREATE TABLE waiting (c" : ", c", i);
@@ -49,16 +48,14 @@ static int disconnect(sqlite3_vtab *table)
     return SQLITE_OK;
 }
 
-static int plan(sqlite3_vtab *table, sqlite3_index_info *info)
+static int plan(sqlite3_vtab *, sqlite3_index_info *info)
 {
-    (void) table;
     info->estimatedCost = 1;
     return SQLITE_OK;
 }
 
-static int open_cursor(sqlite3_vtab *table, sqlite3_vtab_cursor **made)
+static int open_cursor(sqlite3_vtab *, sqlite3_vtab_cursor **made)
 {
-    (void) table;
     struct cursor *cursor = memory_array(1, sizeof *cursor);
     *made = &cursor->base;
     return SQLITE_OK;
@@ -70,12 +67,10 @@ static int close_cursor(sqlite3_vtab_cursor *cursor)
     return SQLITE_OK;
 }
 
-static int first(sqlite3_vtab_cursor *base, int plan_number, const char *plan_text, int count,
-                 sqlite3_value **arguments)
+static int first(sqlite3_vtab_cursor *base, int, const char *, int, sqlite3_value **)
 {
     struct cursor *cursor = (struct cursor *) base;
     const struct bulk *bulk = ((const struct table *) base->pVtab)->bulk;
-    (void) plan_number, (void) plan_text, (void) count, (void) arguments;
     cursor->columns = bulk->columns;
     cursor->row = bulk->values;
     cursor->end = bulk->values + (size_t) bulk->rows * bulk->columns;

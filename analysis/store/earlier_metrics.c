@@ -67,9 +67,8 @@ static bool may_have_old_name(const char *text)
     return false;
 }
 
-static void replace_names(sqlite3_context *context, int count, sqlite3_value **arguments)
+static void replace_names(sqlite3_context *context, int, sqlite3_value **arguments)
 {
-    (void) count;
     const char *text = (const char *) sqlite3_value_text(arguments[0]);
     if (text == NULL || !may_have_old_name(text)) {
         sqlite3_result_value(context, arguments[0]);

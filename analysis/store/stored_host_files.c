@@ -77,10 +77,8 @@ static void name_read(struct comparison *c, enum host_file_kind kind, const char
     (void) sqlite3_finalize(differs);
 }
 
-static int name_if_missing(void *comparison, int count, char **values, char **columns)
+static int name_if_missing(void *comparison, int, char **values, char **)
 {
-    (void) count;
-    (void) columns;
     if (*values != NULL && access(*values, F_OK) != 0)
         name(comparison, "a file that the server read is missing", *values);
     return 0;

@@ -295,11 +295,10 @@ static bool choose(struct run_groups *g, const char *const *wanted, struct failu
 }
 
 /* Whether the runs are more than a proof of `tune` that a cluster without faults stays calm. */
-static bool has_faults(const struct run_group *group, const char *const *wanted)
+static bool has_faults(const struct run_group *group, const char *const *)
 {
     const char *variant = group->texts[GROUP_VARIANT];
     const size_t length = strlen(variant), ending = strlen(GROUP_WITHOUT_FAULTS);
-    (void) wanted;
     return length < ending || strcmp(variant + length - ending, GROUP_WITHOUT_FAULTS) != 0
            || strstr(group->texts[GROUP_SETTINGS], "chaos.faults=0") == NULL;
 }

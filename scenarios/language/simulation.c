@@ -23,10 +23,8 @@ struct simulation {
     const struct run_result *result;
 };
 
-static void *resize(void *context, void *old, size_t old_size, size_t new_size)
+static void *resize(void *, void *old, size_t, size_t new_size)
 {
-    (void) context;
-    (void) old_size;
     if (new_size > 0)
         return arena_noted(realloc(old, new_size));
     free(old);

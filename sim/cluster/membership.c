@@ -96,9 +96,8 @@ uint32_t membership_behind(const struct world *w)
     return w->membership.behind;
 }
 
-static bool is_healed(const struct world *w, node_id leader, node_id id)
+static bool is_healed(const struct world *w, node_id, node_id id)
 {
-    (void) leader;
     return w->nodes[id].is_awake && world_in_core(w, id) && membership_has(w, id);
 }
 

@@ -136,10 +136,9 @@ static void on_record(void *context, const struct world *w, const struct record 
     c->election_count = c->elections->rows.count;
 }
 
-static void on_end(void *context, const struct world *w, sim_ns at)
+static void on_end(void *context, const struct world *, sim_ns at)
 {
     const struct candidacy_rows *c = context;
-    (void) w;
     for (node_id id = 0; id < c->elections->scenario->nodes; id++)
         end_row(row_at(c, c->latest[id]), at, CANDIDACY_OPEN);
 }

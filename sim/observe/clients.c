@@ -175,9 +175,8 @@ void clients_answer(struct clients *c, sim_ns begun, sim_ns at, bool accepted)
     answer(c, begun, at, accepted);
 }
 
-static void on_record(void *context, const struct world *w, const struct record *r)
+static void on_record(void *context, const struct world *, const struct record *r)
 {
-    (void) w;
     sim_assert(r->kind == RECORD_OPERATION);
     sim_assert(r->detail <= OPERATION_NO_LEADER);
     if ((r->flags & OPERATION_HAS_NO_CLIENT) == 0)
@@ -261,9 +260,8 @@ void clients_stop(struct clients *c, sim_ns at)
     c->view.outages = c->outages;
 }
 
-static void on_end(void *context, const struct world *w, sim_ns at)
+static void on_end(void *context, const struct world *, sim_ns at)
 {
-    (void) w;
     clients_stop(context, at);
 }
 

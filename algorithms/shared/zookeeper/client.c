@@ -127,11 +127,9 @@ void zookeeper_client_on_disconnect(void *state, struct node *self, node_id peer
         on_event(c, self, session_on_disconnect(&c->session, self, peer), NULL);
 }
 
-void zookeeper_client_on_admin(void *state, struct node *self, enum admin_command command,
-                               node_id target)
+void zookeeper_client_on_admin(void *state, struct node *self, enum admin_command command, node_id)
 {
     struct zookeeper_client *c = state;
-    (void) target;
     switch (command) {
     case ADMIN_TRANSFER: /* only ZooKeeper decides which client is next */
     case ADMIN_FORGET_LEADER:

@@ -485,17 +485,15 @@ static size_t tree_size(uint32_t records)
     return sizeof(struct zookeeper_tree) + records * sizeof(struct zookeeper_record);
 }
 
-size_t zookeeper_durable_size(const void *config, unsigned nodes)
+size_t zookeeper_durable_size(const void *, unsigned nodes)
 {
-    (void) config;
     return tree_size(zookeeper_records_of(nodes));
 }
 
 /* The server's own struct, and behind it the arrays in the order of workspace_of(). */
-size_t zookeeper_workspace_size(const void *config, unsigned nodes)
+size_t zookeeper_workspace_size(const void *, unsigned nodes)
 {
     size_t records = zookeeper_records_of(nodes);
-    (void) config;
     return sizeof(struct zookeeper_server) + tree_size((uint32_t) records)
            + records
                  * (sizeof(struct zookeeper_connection) + sizeof(struct zookeeper_part_record)

@@ -67,16 +67,14 @@ sim_ns zookeeper_connect_timeout(const struct zookeeper_config *c)
 
 /* A client waits for 2/3 of its timeout, and pings every third of it. That is early enough while
  * its clock and the server's run within 10 % of real time: 2/3 (1.1 / 0.9) < 1. */
-int64_t zookeeper_drift_bound(const void *config)
+int64_t zookeeper_drift_bound(const void *)
 {
-    (void) config;
     return SECOND / 10;
 }
 
-sim_ns zookeeper_election_timeout(const void *config, unsigned nodes)
+sim_ns zookeeper_election_timeout(const void *config, unsigned)
 {
     const struct zookeeper_config *c = config;
-    (void) nodes;
     return c->session_timeout;
 }
 

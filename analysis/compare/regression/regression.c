@@ -79,9 +79,8 @@ static bool each_variant(struct regression *r, const char *name, pairing_visitor
     return good;
 }
 
-static bool note_clients(const struct pairing *p, struct failure *failure)
+static bool note_clients(const struct pairing *p, struct failure *)
 {
-    (void) failure;
     for (unsigned side = 0; side < SIDE_COUNT; side++)
         p->variant->runs[side].has_clients = p->rows[side]->count > 0;
     return true;
@@ -233,9 +232,8 @@ static bool judge_metric(const struct pairing *p, struct failure *failure)
 }
 
 /* One run proves that an invariant can be violated. */
-static bool judge_invariants(const struct pairing *p, struct failure *failure)
+static bool judge_invariants(const struct pairing *p, struct failure *)
 {
-    (void) failure;
     if (p->rows[SIDE_NEW]->above_zero > 0 && p->rows[SIDE_OLD]->above_zero == 0) {
         struct regression_metric f = compare_metric(p);
         regression_decide(&f, SHIFT_WORSE, "an invariant is violated, and was not before");

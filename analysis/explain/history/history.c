@@ -74,10 +74,9 @@ static void on_record(void *context, const struct world *w, const struct record 
 }
 
 /* Only now is it known which stalls keep their rows. */
-static void on_end(void *context, const struct world *w, sim_ns at)
+static void on_end(void *context, const struct world *w, sim_ns)
 {
     struct history *h = context;
-    (void) at;
     if (world_scenario(w)->hiccup_count == 0)
         return;
     for (size_t i = 0; i < h->count; i++)

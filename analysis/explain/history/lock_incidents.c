@@ -124,9 +124,8 @@ static void on_record(void *context, const struct world *w, const struct record 
     s->previous = *r;
 }
 
-static void on_end(void *context, const struct world *w, sim_ns at)
+static void on_end(void *context, const struct world *w, sim_ns)
 {
-    (void) at;
     look_back(context, w);
 }
 

@@ -25,10 +25,9 @@ struct inspection {
     void *context;
 };
 
-static void on_end(void *context, const struct world *w, sim_ns at)
+static void on_end(void *context, const struct world *w, sim_ns)
 {
     struct inspection *i = context;
-    (void) at;
     if (i->inspect != NULL)
         i->inspect(i->context, w);
     i->inspect = NULL;

@@ -14,10 +14,9 @@ struct search {
     struct fenced_leader last;
 };
 
-static void on_record(void *context, const struct world *w, const struct record *r)
+static void on_record(void *context, const struct world *, const struct record *r)
 {
     struct search *s = context;
-    (void) w;
     if (r->kind == RECORD_LED) {
         s->newest = r->node;
         return;

@@ -38,11 +38,10 @@ static void add_line(struct chain *chain, sim_ns at, const char *text)
         chain->steps[0].at = at;
 }
 
-static void on_record(void *context, const struct world *w, const struct record *r)
+static void on_record(void *context, const struct world *, const struct record *r)
 {
     struct refusals *s = context;
     char text[REMARK_MAX];
-    (void) w;
     if (r->kind == RECORD_CAMPAIGNED && r->number == s->election->started_record)
         s->first_candidate = r->node;
     if (r->kind != RECORD_SENT || !matters(s, r->peer))

@@ -13,10 +13,9 @@ struct count {
     struct lost_writes lost;
 };
 
-static void on_operation(void *context, const struct world *w, const struct record *r)
+static void on_operation(void *context, const struct world *, const struct record *r)
 {
     struct count *c = context;
-    (void) w;
     if (r->detail != OPERATION_ACCEPTED || r->entry == NULL)
         return;
     c->overtaken |= r->entry->term > c->row->term;

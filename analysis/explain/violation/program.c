@@ -129,9 +129,8 @@ static void on_record(void *context, const struct world *w, const struct record 
         watch_term(x, w, r);
 }
 
-static void on_end(void *context, const struct world *w, sim_ns at)
+static void on_end(void *context, const struct world *w, sim_ns)
 {
-    (void) at;
     struct watch *x = context;
     look_at_members(x, w, NULL);
     if (x->next_message.is_found)

@@ -134,9 +134,8 @@ static void on_record(void *context, const struct world *w, const struct record 
     }
 }
 
-static void on_end(void *context, const struct world *w, sim_ns at)
+static void on_end(void *context, const struct world *w, sim_ns)
 {
-    (void) at;
     (void) add_steps(context, world_steps(w));
 }
 

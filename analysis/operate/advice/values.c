@@ -247,11 +247,10 @@ struct vendor_advice {
     bool is_of_round_trip;
 };
 
-static void collect_advice(void *context, const struct yaml *at, const struct yaml *entry,
+static void collect_advice(void *context, const struct yaml *, const struct yaml *entry,
                            bool is_of_round_trip)
 {
     struct vendor_advice *v = context;
-    (void) at;
     if (v->text == NULL || is_of_round_trip)
         v->text = arena_format(v->arena, "%s", yaml_text_of(entry, "say"));
     v->is_of_round_trip |= is_of_round_trip;

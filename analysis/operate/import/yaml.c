@@ -207,12 +207,8 @@ static void take_event(struct builder *t, struct fy_event *event)
 
 /* ---- libfyaml ------------------------------------------------------------------------------ */
 
-static void ignore_output(struct fy_diag *diag, void *user, const char *text, size_t length)
+static void ignore_output(struct fy_diag *, void *, const char *, size_t)
 {
-    (void) diag;
-    (void) user;
-    (void) text;
-    (void) length;
 }
 
 /* The parser's message can quote the text, so only its place counts. Letters that nobody sees are a

@@ -74,9 +74,8 @@ static void json_verdict(struct json *j, const struct reviews *all, const struct
     json_end(j, '}');
 }
 
-static void json_checklist(struct json *j, const struct reviews *all, const struct review *r)
+static void json_checklist(struct json *j, const struct reviews *, const struct review *r)
 {
-    (void) all;
     for (unsigned check = 0; check < CHECK_COUNT; check++)
         review_json_check(j, r, check, ANSWER_NOT_CHECKED, untried);
 }

@@ -40,12 +40,11 @@ struct renewal renewal_of(const struct scenario *scenario)
     return r;
 }
 
-static bool measure(const struct cell_job *job, const void *context, struct testbed *testbed)
+static bool measure(const struct cell_job *job, const void *, struct testbed *testbed)
 {
     const struct renewal r = renewal_of(job->scenario);
     const unsigned phases = tolerance_phases(testbed);
     bool holds = false;
-    (void) context;
     if (testbed->elects
         && !tolerance_holds(testbed, testbed->stalls[r.stall], r.to_outlast, phases, &holds,
                             job->failure))

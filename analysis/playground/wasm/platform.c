@@ -41,9 +41,8 @@ void sim_assert_failed(const char *condition, const char *function, const char *
     _Exit(EXIT_MACHINE);
 }
 
-void assertion_watch(const struct world *world)
+void assertion_watch(const struct world *)
 {
-    (void) world;
 }
 
 bool assertion_guard(void (*work)(void *context), void *context)
@@ -57,9 +56,8 @@ const char *assertion_caught(void)
     return NULL;
 }
 
-const struct loaded_run *load_stored_of(const struct scenario *scenario)
+const struct loaded_run *load_stored_of(const struct scenario *)
 {
-    (void) scenario;
     return NULL;
 }
 

@@ -38,19 +38,16 @@ static uint32_t metric_of(const char *name)
 
 typedef bool panel_test(const struct board_reading *r, const struct points *p);
 
-static bool always(const struct board_reading *r, const struct points *p)
+static bool always(const struct board_reading *, const struct points *)
 {
-    (void) r;
-    (void) p;
     return true;
 }
 
-static bool differs(const struct board_reading *r, const struct points *p)
+static bool differs(const struct board_reading *, const struct points *p)
 {
     const struct span span = span_of(p);
     const double floor = p->table.metric->unit == UNIT_SECONDS ? 0 : COUNT_MIN;
     const bool is_all_or_none = span.least == 0 && span.most >= 1;
-    (void) r;
     return is_all_or_none || (span.most > 0 && span.most >= DIFFERENCE * fmax(span.least, floor));
 }
 

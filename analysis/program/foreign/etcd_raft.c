@@ -130,23 +130,19 @@ static const struct message_alias aliases[] = {
 
 static const char *const timers[] = {"tick"};
 
-static size_t state_size(const void *config, unsigned nodes)
+static size_t state_size(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return sizeof(struct etcd_raft);
 }
 
-static size_t workspace_size(const void *config, unsigned nodes)
+static size_t workspace_size(const void *, unsigned nodes)
 {
-    (void) config;
     return sizeof(struct etcd_raft_server) + nodes * sizeof(uint32_t);
 }
 
-static const char *check(const void *config, unsigned nodes, const char **option)
+static const char *check(const void *config, unsigned, const char **option)
 {
     const struct etcd_raft_config *c = config;
-    (void) nodes;
     *option = "tick_interval";
     if (c->tick_interval == 0)
         return "must be longer than nothing";
@@ -173,16 +169,14 @@ static const char *check(const void *config, unsigned nodes, const char **option
     return etcd_raft_load();
 }
 
-static int64_t drift_bound(const void *config)
+static int64_t drift_bound(const void *)
 {
-    (void) config;
     return INT64_MAX; /* the algorithm does not depend on clocks */
 }
 
-static sim_ns patience(const void *config, unsigned nodes)
+static sim_ns patience(const void *config, unsigned)
 {
     const struct etcd_raft_config *c = config;
-    (void) nodes;
     return sim_times(c->tick_interval, 2 * (int64_t) c->election_ticks);
 }
 
@@ -319,11 +313,10 @@ static void on_message(void *state, struct node *self, const struct message *m)
     }
 }
 
-static void on_timer(void *state, struct node *self, unsigned timer)
+static void on_timer(void *state, struct node *self, unsigned)
 {
     struct etcd_raft *e = state;
     struct etcd_raft_server *s = e->server;
-    (void) timer;
     node_set_timer(self, 0, s->config->tick_interval);
     if (s->stop_ticks > 0)
         s->stop_ticks--;

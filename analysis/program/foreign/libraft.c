@@ -120,10 +120,8 @@ struct libraft {
     uint32_t commands; /* so far; the change tells the world that the library has got one */
 };
 
-static size_t state_size(const void *config, unsigned nodes)
+static size_t state_size(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return sizeof(struct libraft);
 }
 
@@ -136,10 +134,9 @@ static size_t workspace_size(const void *config, unsigned nodes)
     return sizeof(struct libraft_server) + 262144 + entries * 384 + (size_t) nodes * 1024;
 }
 
-static const char *check(const void *config, unsigned nodes, const char **option)
+static const char *check(const void *config, unsigned, const char **option)
 {
     const struct libraft_config *c = config;
-    (void) nodes;
     const struct {
         const char *name;
         sim_ns value;
@@ -171,23 +168,20 @@ static const char *check(const void *config, unsigned nodes, const char **option
     return NULL;
 }
 
-static int64_t drift_bound(const void *config)
+static int64_t drift_bound(const void *)
 {
-    (void) config;
     return INT64_MAX; /* the algorithm does not depend on clocks */
 }
 
-static sim_ns patience(const void *config, unsigned nodes)
+static sim_ns patience(const void *config, unsigned)
 {
     const struct libraft_config *c = config;
-    (void) nodes;
     return sim_times(c->election_timeout, 2);
 }
 
-static sim_ns liveness_bound(const void *config, unsigned nodes)
+static sim_ns liveness_bound(const void *config, unsigned)
 {
     const struct libraft_config *c = config;
-    (void) nodes;
     sim_ns tick = c->tick > 0 ? c->tick : c->heartbeat_timeout;
     return sim_times(sim_add(sim_times(c->election_timeout, 2), sim_add(tick, c->tick_offset.max)),
                      20);
@@ -307,17 +301,14 @@ static void leave(struct libraft *l)
     libraft_leave();
 }
 
-static int apply(struct raft_fsm *fsm, const struct raft_buffer *entry, void **result)
+static int apply(struct raft_fsm *, const struct raft_buffer *, void **result)
 {
-    (void) fsm;
-    (void) entry;
     *result = NULL;
     return 0;
 }
 
-static int take_snapshot(struct raft_fsm *fsm, struct raft_buffer *buffers[], unsigned *count)
+static int take_snapshot(struct raft_fsm *, struct raft_buffer *buffers[], unsigned *count)
 {
-    (void) fsm;
     struct raft_buffer *buffer = raft_malloc(sizeof *buffer);
     void *content = raft_calloc(1, 8);
     if (buffer == NULL || content == NULL) {
@@ -331,9 +322,8 @@ static int take_snapshot(struct raft_fsm *fsm, struct raft_buffer *buffers[], un
     return 0;
 }
 
-static int restore(struct raft_fsm *fsm, struct raft_buffer *content)
+static int restore(struct raft_fsm *, struct raft_buffer *content)
 {
-    (void) fsm;
     raft_free(content->base);
     return 0;
 }
@@ -404,11 +394,10 @@ static void on_message(void *state, struct node *self, const struct message *m)
     leave(l);
 }
 
-static void on_timer(void *state, struct node *self, unsigned timer)
+static void on_timer(void *state, struct node *self, unsigned)
 {
     struct libraft *l = state;
     struct libraft_server *s = l->server;
-    (void) timer;
     libraft_enter(s, self);
     s->tick(&s->io);
     node_set_timer(self, 0, s->tick_interval);
@@ -457,10 +446,9 @@ struct operation {
     uint64_t number;
 };
 
-static void operation_done(struct raft_apply *request, int status, void *result)
+static void operation_done(struct raft_apply *request, int status, void *)
 {
     struct operation *o = (struct operation *) request;
-    (void) result;
     node_operation_done(o->server->self, o->number, status == 0);
     raft_free(o);
 }

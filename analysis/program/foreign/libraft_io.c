@@ -34,43 +34,36 @@ static struct heap *heap(void)
     return &in_force->heap;
 }
 
-static void *take(void *unused, size_t size)
+static void *take(void *, size_t size)
 {
-    (void) unused;
     return heap_take(heap(), size);
 }
 
-static void give(void *unused, void *block)
+static void give(void *, void *block)
 {
-    (void) unused;
     heap_give(heap(), block);
 }
 
-static void *take_zeroed(void *unused, size_t count, size_t size)
+static void *take_zeroed(void *, size_t count, size_t size)
 {
-    (void) unused;
     if (size > 0 && count > SIZE_MAX / size)
         return NULL;
     void *block = heap_take(heap(), count * size);
     return block == NULL ? NULL : memset(block, 0, count * size);
 }
 
-static void *resize(void *unused, void *old, size_t size)
+static void *resize(void *, void *old, size_t size)
 {
-    (void) unused;
     return heap_resize(heap(), old, size);
 }
 
-static void *take_aligned(void *unused, size_t alignment, size_t size)
+static void *take_aligned(void *, size_t alignment, size_t size)
 {
-    (void) unused;
     return alignment <= 16 ? heap_take(heap(), size) : NULL;
 }
 
-static void give_aligned(void *unused, size_t alignment, void *block)
+static void give_aligned(void *, size_t, void *block)
 {
-    (void) unused;
-    (void) alignment;
     heap_give(heap(), block);
 }
 
@@ -269,11 +262,8 @@ struct raft_entry *libraft_make_entries(struct libraft_server *s, const struct d
 
 /* ---- raft_io --------------------------------------------------------------------------------- */
 
-static int io_init(struct raft_io *io, raft_id id, const char *address)
+static int io_init(struct raft_io *, raft_id, const char *)
 {
-    (void) io;
-    (void) id;
-    (void) address;
     return 0;
 }
 
@@ -314,10 +304,10 @@ static int io_start(struct raft_io *io, unsigned msecs, raft_io_tick_cb tick,
     return 0;
 }
 
-static int io_bootstrap(struct raft_io *io, const struct raft_configuration *members)
+static int io_bootstrap(struct raft_io *io, const struct raft_configuration *)
 {
     struct libraft_server *s = io->impl;
-    (void) members; /* always all servers, as voters */
+    /* always all servers, as voters */
     if (s->disk.term != 0)
         return RAFT_CANTBOOTSTRAP;
     s->disk.term = 1;
@@ -326,10 +316,8 @@ static int io_bootstrap(struct raft_io *io, const struct raft_configuration *mem
     return 0;
 }
 
-static int io_recover(struct raft_io *io, const struct raft_configuration *members)
+static int io_recover(struct raft_io *, const struct raft_configuration *)
 {
-    (void) io;
-    (void) members;
     return RAFT_INVALID; /* only for a command of an operator that no scenario has */
 }
 

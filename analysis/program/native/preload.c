@@ -61,9 +61,8 @@ __attribute__((visibility("default"))) struct hostent *gethostbyname(const char 
     return found;
 }
 
-__attribute__((constructor)) static void join_machine(int count, char **words, char **environment)
+__attribute__((constructor)) static void join_machine(int, char **words, char **environment)
 {
-    (void) count;
     long entry = 0;
     machine_map();
     padding_fill_gap();

@@ -80,9 +80,8 @@ void core_release(void)
     worker.core = 0;
 }
 #else
-void core_share(struct child *child)
+void core_share(struct child *)
 {
-    (void) child;
 }
 
 void core_release(void)

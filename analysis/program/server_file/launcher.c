@@ -60,10 +60,8 @@ char *const *launcher_find(struct arena *arena, bool is_go, const char **missing
     return *missing == NULL ? words : NULL;
 }
 #else
-char *const *launcher_find(struct arena *arena, bool is_go, const char **missing)
+char *const *launcher_find(struct arena *, bool, const char **missing)
 {
-    (void) arena;
-    (void) is_go;
     *missing = "Conclave must be built on Linux for x86-64, with the GNU C library and the headers "
                "of Linux 5.13 or later";
     return NULL;

@@ -44,10 +44,9 @@ static void note_told(struct endings *e, const struct record *r)
     memcpy(e->told.body, r->body, size);
 }
 
-static void on_record(void *context, const struct world *w, const struct record *r)
+static void on_record(void *context, const struct world *, const struct record *r)
 {
     struct endings *e = context;
-    (void) w;
     if (r->kind == RECORD_SENT)
         note_told(e, r);
     else if (r->detail == CRASH_STOP && r->fault == 0)

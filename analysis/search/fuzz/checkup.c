@@ -360,10 +360,9 @@ static void judge(struct trial *trial, const struct checkup *c, const struct che
 
 /* ---- Runs ------------------------------------------------------------------------------------ */
 
-static void watch_run(void *context, const struct world *w, const struct record *r)
+static void watch_run(void *context, const struct world *, const struct record *r)
 {
     struct trial *trial = context;
-    (void) w;
     /* No test has the fault `stop`, so such a process has ended by itself. */
     trial->has_exit |= r->kind == RECORD_CRASHED && r->detail == CRASH_STOP;
     trial->candidacies += r->kind == RECORD_CAMPAIGNED;

@@ -47,10 +47,9 @@ static struct chance *find(struct luck *l, uint64_t number)
     return low < l->count && l->messages[low].number == number ? &l->messages[low] : NULL;
 }
 
-static void on_record(void *context, const struct world *w, const struct record *r)
+static void on_record(void *context, const struct world *, const struct record *r)
 {
     struct luck *l = context;
-    (void) w;
     if (!l->delays && r->kind == RECORD_LOST && r->flags == LOSS_CHANCE) {
         add(l, r);
     } else if (l->delays && r->kind == RECORD_SENT) {

@@ -109,10 +109,9 @@ static bool is_acceptable(struct shrinker *s, const struct run_record *record, u
 }
 
 /* It is a worker_watcher. */
-static void show_progress(void *shrinker, const struct world *world)
+static void show_progress(void *shrinker, const struct world *)
 {
     const struct shrinker *s = shrinker;
-    (void) world;
     if (s->budget == NULL)
         progress_say(s->progress, "shrinking: %" PRIu64 " runs", s->runs);
     else

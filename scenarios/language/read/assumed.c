@@ -187,9 +187,8 @@ static bool entry_counts(struct reader *r, const struct yaml_entry *entry, struc
 
 /* ---- The keys -------------------------------------------------------------------------------- */
 
-void read_assumed(struct reader *r, const struct yaml *value, void *base)
+void read_assumed(struct reader *r, const struct yaml *value, void *)
 {
-    (void) base;
     if (!need_kind(r, value, YAML_MAP, "a mapping like {network.latency: 1ms}")
         || r->scenario->algorithm == NULL)
         return;

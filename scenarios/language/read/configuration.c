@@ -5,9 +5,8 @@
 #define NAME_FORM "a flag, a variable or a dotted key"
 
 /* document_extended() removes the key, so this one stands where no base is read. */
-void read_configuration(struct reader *r, const struct yaml *value, void *base)
+void read_configuration(struct reader *r, const struct yaml *value, void *)
 {
-    (void) base;
     complain(r, value, "write it at the top level of the file, beside `extends`",
              "`configuration` has no effect here");
 }

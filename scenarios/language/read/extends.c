@@ -11,9 +11,8 @@
 #include "scenarios/language/text/yaml_path.h"
 
 /* document_extended() removes the key, so this one stands where no base is read. */
-void read_extends(struct reader *r, const struct yaml *value, void *base)
+void read_extends(struct reader *r, const struct yaml *value, void *)
 {
-    (void) base;
     complain(r, value,
              "write it at the top level of a file that the program `conclave` reads, because the C "
              "library reads no bases; to compare "

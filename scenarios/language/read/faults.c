@@ -444,9 +444,8 @@ void read_fault(struct reader *r, const struct yaml *entry, struct fault_spec *i
         check_times(r, entry, kind, into);
 }
 
-void read_faults(struct reader *r, const struct yaml *value, void *base)
+void read_faults(struct reader *r, const struct yaml *value, void *)
 {
-    (void) base;
     if (!need_kind(r, value, YAML_LIST, "a list of faults"))
         return;
     struct fault_spec *faults = arena_array(r->arena, value->count, sizeof *faults);
@@ -530,10 +529,9 @@ const struct yaml *fault_in_tree(const struct yaml *root, const struct scenario 
 
 /* ---- Chaos ----------------------------------------------------------------------------------- */
 
-void read_chaos_faults(struct reader *r, const struct yaml *value, void *base)
+void read_chaos_faults(struct reader *r, const struct yaml *value, void *)
 {
     uint64_t count;
-    (void) base;
     if (!read_count_up_to(r, value, UINT64_MAX, &count))
         return;
     if (keeps_limit(r, value, LIMIT_RANDOM_FAULTS, count))
@@ -553,9 +551,8 @@ static void read_all_kinds(struct reader *r)
     r->scenario->chaos.kind_count = count;
 }
 
-void read_chaos_kinds(struct reader *r, const struct yaml *value, void *base)
+void read_chaos_kinds(struct reader *r, const struct yaml *value, void *)
 {
-    (void) base;
     if (value->kind == YAML_SCALAR && strcmp(value->text, "all") == 0) {
         read_all_kinds(r);
         return;
@@ -581,11 +578,10 @@ void read_chaos_kinds(struct reader *r, const struct yaml *value, void *base)
     r->scenario->chaos.kind_count = count;
 }
 
-void read_chaos_for(struct reader *r, const struct yaml *value, void *base)
+void read_chaos_for(struct reader *r, const struct yaml *value, void *)
 {
     struct chaos *chaos = &r->scenario->chaos;
     const char *why;
-    (void) base;
     if (!need_scalar(r, value, "`any`, `timeouts` or a range of durations"))
         return;
     if (strcmp(value->text, "any") == 0)

@@ -80,10 +80,9 @@ static bool is_known(const struct list *l, uint64_t number)
     return place < l->label_count && l->labels[place].number == number;
 }
 
-static bool add_label(struct list *l, unsigned line, uint64_t node, uint64_t label)
+static bool add_label(struct list *l, unsigned line, uint64_t, uint64_t label)
 {
     const struct graph *g = &l->file->graph;
-    (void) node;
     if (is_known(l, label))
         return true;
     if (!keeps_limit(g->reader, g->at, LIMIT_TOPOLOGY_NODES, l->label_count + 1))
@@ -99,9 +98,8 @@ static bool add_label(struct list *l, unsigned line, uint64_t node, uint64_t lab
     return true;
 }
 
-static bool add_edge(struct list *l, unsigned line, uint64_t node, uint64_t label)
+static bool add_edge(struct list *l, unsigned, uint64_t node, uint64_t label)
 {
-    (void) line;
     return graph_add_edge(&l->file->graph, place_of(l, node), place_of(l, label));
 }
 

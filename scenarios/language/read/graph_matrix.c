@@ -3,9 +3,8 @@
 #include "scenarios/language/text/limits.h"
 
 /* A title has fewer numbers than other words; a mistyped row has more. */
-static bool begins_rows(const struct text_table *above, struct slice line)
+static bool begins_rows(const struct text_table *, struct slice line)
 {
-    (void) above;
     uint32_t numbers = 0;
     bool is_positive;
     struct graph_words words = graph_words_of(line);

@@ -21,10 +21,9 @@ static unsigned errors(const struct reader *r)
 
 /* ---- One entry ------------------------------------------------------------------------------- */
 
-static bool refuse_fault_key(struct reader *r, const struct yaml *key, const struct yaml *value)
+static bool refuse_fault_key(struct reader *r, const struct yaml *key, const struct yaml *)
 {
     uint32_t kind;
-    (void) value;
     if (!find_fault_kind(key->text, &kind) && strcmp(key->text, "at") != 0)
         return false;
     complain(r, key, "a hiccup is a `pause`, `disk_stall` or `isolate` with `every` and `for`",
@@ -259,10 +258,9 @@ static void add_sources(struct reader *r, const struct entry *e, uint32_t index,
     }
 }
 
-void read_hiccups(struct reader *r, const struct yaml *value, void *base)
+void read_hiccups(struct reader *r, const struct yaml *value, void *)
 {
     struct scenario *s = r->scenario;
-    (void) base;
     if (!need_kind(r, value, YAML_LIST, "a list of hiccups")
         || !keeps_limit(r, value, LIMIT_HICCUP_SOURCES,
                         (uint64_t) value->count * (s->nodes + s->services)))

@@ -195,10 +195,9 @@ static void give_all(struct reader *r, const struct yaml *map, const struct init
     }
 }
 
-void read_initial(struct reader *r, const struct yaml *value, void *base)
+void read_initial(struct reader *r, const struct yaml *value, void *)
 {
     struct scenario *s = r->scenario;
-    (void) base;
     if (!need_kind(r, value, YAML_MAP, "a mapping like {n1: {term: 2, log: [1, 2]}}")
         || !keeps_limit(r, value, LIMIT_INITIAL_STATES, value->count) || value->count == 0
         || !r->nodes_known)

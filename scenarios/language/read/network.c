@@ -86,21 +86,19 @@ void read_loss(struct reader *r, const struct yaml *value, void *base)
     }
 }
 
-void read_order(struct reader *r, const struct yaml *value, void *base)
+void read_order(struct reader *r, const struct yaml *value, void *)
 {
     const struct field order = {.name = "order", .type = FIELD_CHOICE, .choices = order_words};
     uint32_t index;
-    (void) base;
     if (read_field(r, &order, value, &index))
         r->scenario->fifo = index == 1;
 }
 
-void read_transport(struct reader *r, const struct yaml *value, void *base)
+void read_transport(struct reader *r, const struct yaml *value, void *)
 {
     const struct field transport
         = {.name = "transport", .type = FIELD_CHOICE, .choices = transport_words};
     uint32_t index;
-    (void) base;
     if (read_field(r, &transport, value, &index))
         r->scenario->transport = index;
 }
@@ -113,10 +111,9 @@ void choose_transport(struct reader *r)
         r->scenario->transport = TRANSPORT_TCP;
 }
 
-void read_keep_alive(struct reader *r, const struct yaml *value, void *base)
+void read_keep_alive(struct reader *r, const struct yaml *value, void *)
 {
     const struct field keep_alive = {.name = "keep_alive", .type = FIELD_DURATION};
-    (void) base;
     if (read_field(r, &keep_alive, value, &r->scenario->keep_alive) && r->scenario->keep_alive <= 0)
         complain(r, value, NULL, "`keep_alive` must be greater than 0");
 }
@@ -168,9 +165,8 @@ static bool check_link(struct reader *r, const struct yaml *value, const struct 
     return wrong == NULL && (c->has_latency || c->has_loss || c->has_burst || c->has_duplicate);
 }
 
-void read_links(struct reader *r, const struct yaml *value, void *base)
+void read_links(struct reader *r, const struct yaml *value, void *)
 {
-    (void) base;
     if (!need_kind(r, value, YAML_LIST, "a list of links"))
         return;
     struct link_rule *rules = arena_array(r->arena, (size_t) value->count * 2, sizeof *rules);

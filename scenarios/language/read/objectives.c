@@ -25,9 +25,8 @@ static struct objectives read_list(struct reader *r, const struct yaml *list)
     return count == list->count ? (struct objectives){all, count} : none;
 }
 
-void read_objectives(struct reader *r, const struct yaml *value, void *base)
+void read_objectives(struct reader *r, const struct yaml *value, void *)
 {
-    (void) base;
     (void) read_list(r, value);
 }
 

@@ -12,25 +12,22 @@ const struct misconfiguration_kind_info misconfiguration_kinds[MISCONFIGURATION_
 const struct possible_fault_info possible_faults[POSSIBLE_FAULT_COUNT]
     = {POSSIBLE_FAULTS(POSSIBLE_FAULT_INFO)};
 
-void read_observed_changes(struct reader *r, const struct yaml *value, void *base)
+void read_observed_changes(struct reader *r, const struct yaml *value, void *)
 {
     uint64_t count;
-    (void) base;
     if (!read_count_up_to(r, value, UINT32_MAX, &count))
         return;
     r->provenance.observed.has_changes = true;
     r->provenance.observed.changes = (uint32_t) count;
 }
 
-void read_observed_field(struct reader *r, const struct yaml *value, void *base)
+void read_observed_field(struct reader *r, const struct yaml *value, void *)
 {
-    (void) base;
     (void) read_field(r, r->field, value, &r->provenance.observed);
 }
 
-void read_failed_failover(struct reader *r, const struct yaml *value, void *base)
+void read_failed_failover(struct reader *r, const struct yaml *value, void *)
 {
-    (void) base;
     if (need_scalar(r, value, "a reason"))
         r->provenance.observed.failed_failover = value->text;
 }
@@ -49,15 +46,13 @@ static const char *read_sentences(struct reader *r, const struct yaml *value)
     return value->length > 0 ? value->text : NULL;
 }
 
-void read_unexplained(struct reader *r, const struct yaml *value, void *base)
+void read_unexplained(struct reader *r, const struct yaml *value, void *)
 {
-    (void) base;
     r->provenance.observed.unexplained = read_sentences(r, value);
 }
 
-void read_question(struct reader *r, const struct yaml *value, void *base)
+void read_question(struct reader *r, const struct yaml *value, void *)
 {
-    (void) base;
     r->provenance.observed.question = read_sentences(r, value);
 }
 
@@ -85,21 +80,18 @@ static unsigned read_fault_set(struct reader *r, const struct yaml *value)
     return set;
 }
 
-void read_possible_faults(struct reader *r, const struct yaml *value, void *base)
+void read_possible_faults(struct reader *r, const struct yaml *value, void *)
 {
-    (void) base;
     r->provenance.observed.possible_faults = read_fault_set(r, value);
 }
 
-void read_assumed_faults(struct reader *r, const struct yaml *value, void *base)
+void read_assumed_faults(struct reader *r, const struct yaml *value, void *)
 {
-    (void) base;
     r->provenance.observed.assumed_faults = read_fault_set(r, value);
 }
 
-void read_mistakes(struct reader *r, const struct yaml *value, void *base)
+void read_mistakes(struct reader *r, const struct yaml *value, void *)
 {
-    (void) base;
     if (!need_kind(r, value, YAML_LIST, "a list of misconfigurations"))
         return;
     struct misconfiguration *list = arena_array(r->arena, value->count, sizeof *list);

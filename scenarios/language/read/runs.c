@@ -39,9 +39,8 @@ static void check_last_seed(struct reader *r, const struct yaml *value, struct w
                  value->text, highest);
 }
 
-void read_runs(struct reader *r, const struct yaml *value, void *base)
+void read_runs(struct reader *r, const struct yaml *value, void *)
 {
-    (void) base;
     if (yaml_is_empty(value) || !need_scalar(r, value, "a number of runs, or `auto`"))
         return;
     const struct wanted_runs runs = runs_of(value);

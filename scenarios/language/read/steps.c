@@ -534,8 +534,7 @@ bool finish_steps(struct reader *r)
     return error_count(r) == r->errors_before && add_expectations(r, list);
 }
 
-void read_steps(struct reader *r, const struct yaml *value, void *base)
+void read_steps(struct reader *r, const struct yaml *value, void *)
 {
-    (void) base;
     (void) need_kind(r, value, YAML_LIST, "a list of steps");
 }

@@ -504,12 +504,8 @@ static void parse(struct builder *b, struct fy_parser *parser)
     }
 }
 
-static void ignore_output(struct fy_diag *diag, void *user, const char *text, size_t length)
+static void ignore_output(struct fy_diag *, void *, const char *, size_t)
 {
-    (void) diag;
-    (void) user;
-    (void) text;
-    (void) length;
 }
 
 const struct yaml *yaml_read(struct arena *arena, const struct source *source, size_t offset,

@@ -37,10 +37,8 @@ static double now(void)
     return (double) t.tv_sec + (double) t.tv_nsec * 1e-9;
 }
 
-static int apply(struct raft_fsm *fsm, const struct raft_buffer *buffer, void **result)
+static int apply(struct raft_fsm *, const struct raft_buffer *, void **result)
 {
-    (void) fsm;
-    (void) buffer;
     *result = NULL;
     return 0;
 }

@@ -8,10 +8,8 @@
 #include "sim/base/rng.h"
 #include "sim/engine/scheduler.h"
 
-static void *resize(void *context, void *old, size_t old_size, size_t new_size)
+static void *resize(void *, void *old, size_t, size_t new_size)
 {
-    (void) context;
-    (void) old_size;
     if (new_size != 0)
         return realloc(old, new_size);
     free(old);

@@ -14,10 +14,8 @@
 #define SWARM_SEEDS 60
 #define FOREIGN "real" /* scenarios for foreign libraries, which not every build has */
 
-static void *resize(void *context, void *old, size_t old_size, size_t new_size)
+static void *resize(void *, void *old, size_t, size_t new_size)
 {
-    (void) context;
-    (void) old_size;
     if (new_size > 0)
         return realloc(old, new_size);
     free(old);

@@ -81,14 +81,12 @@ uint32_t node_region(const struct node *n, node_id id)
     return node_meant(n, id)->region;
 }
 
-void node_lead_group(struct node *n, uint32_t group)
+void node_lead_group(struct node *, uint32_t)
 {
-    (void) n, (void) group;
 }
 
-void node_yield_group(struct node *n)
+void node_yield_group(struct node *)
 {
-    (void) n;
 }
 
 uint32_t node_load(const struct node *n)
@@ -97,9 +95,8 @@ uint32_t node_load(const struct node *n)
 }
 
 /* The rig has no faults. */
-bool node_may_campaign(const struct node *n)
+bool node_may_campaign(const struct node *)
 {
-    (void) n;
     return true;
 }
 
@@ -120,21 +117,18 @@ unsigned node_diameter(const struct node *n)
 }
 
 /* Only whole scenarios wipe a disk. */
-bool node_was_wiped(const struct node *n)
+bool node_was_wiped(const struct node *)
 {
-    (void) n;
     return false;
 }
 
-struct initial_state node_initial_state(const struct node *n)
+struct initial_state node_initial_state(const struct node *)
 {
-    (void) n;
     return (struct initial_state){0};
 }
 
-bool node_is_healthy(const struct node *n)
+bool node_is_healthy(const struct node *)
 {
-    (void) n;
     return true;
 }
 
@@ -176,9 +170,8 @@ sim_ns node_random_range(struct node *n, struct sim_range range)
 }
 
 /* A test on the rig decides the order of events, as a scenario with `campaigns: manual` does. */
-sim_ns node_phase(struct node *n, sim_ns period)
+sim_ns node_phase(struct node *, sim_ns)
 {
-    (void) n, (void) period;
     return 0;
 }
 
@@ -245,23 +238,17 @@ void node_persist(struct node *n, const void *durable)
 }
 
 /* The rig has no connections. */
-void node_disconnect(struct node *n, node_id peer)
+void node_disconnect(struct node *, node_id)
 {
-    (void) n;
-    (void) peer;
 }
 
-bool node_is_connecting(const struct node *n, node_id peer)
+bool node_is_connecting(const struct node *, node_id)
 {
-    (void) n;
-    (void) peer;
     return false;
 }
 
-sim_ns node_half_open_left(const struct node *n, node_id peer)
+sim_ns node_half_open_left(const struct node *, node_id)
 {
-    (void) n;
-    (void) peer;
     return 0;
 }
 
@@ -363,11 +350,9 @@ void rig_forget_process(struct node *n)
 }
 
 /* All algorithms on a rig are Conclave's own, so a broken rule is a bug. */
-bool node_rule_broken(const struct node *n, enum node_rule rule, const char *function,
-                      const char *file, int line)
+bool node_rule_broken(const struct node *, enum node_rule, const char *function, const char *file,
+                      int line)
 {
-    (void) n;
-    (void) rule;
     sim_assert_failed("a rule of sim/engine/node_rules.h is broken", function, file, line);
 }
 
@@ -486,9 +471,8 @@ void node_log_lost(struct node *n, uint64_t index)
 }
 
 /* Nothing hangs on the test bench. */
-void node_note_exit(struct node *n)
+void node_note_exit(struct node *)
 {
-    (void) n;
 }
 
 void node_exit(struct node *n)
@@ -512,15 +496,12 @@ void node_members_known(struct node *n, struct member_set set)
     rig_demand(member_set_equals(set, node_first_members(n)), "the members have changed");
 }
 
-void node_members_committed(struct node *n, uint64_t index, uint64_t term, struct member_set set)
+void node_members_committed(struct node *n, uint64_t, uint64_t, struct member_set set)
 {
-    (void) index;
-    (void) term;
     node_members_known(n, set);
 }
 
-bool node_catches_up(struct node *n)
+bool node_catches_up(struct node *)
 {
-    (void) n;
     return false;
 }

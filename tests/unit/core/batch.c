@@ -58,9 +58,8 @@ Test(batch, a_budget_can_cut_the_last_run)
     finished_close(&f);
 }
 
-static bool fail_from_five_on(void *context, size_t number, struct failure *failure)
+static bool fail_from_five_on(void *, size_t number, struct failure *failure)
 {
-    (void) context;
     return number < 5 || failure_set_user(failure, "%zu", number);
 }
 
@@ -76,19 +75,15 @@ Test(batch, the_failure_of_the_earliest_task_counts_with_any_number_of_jobs)
     }
 }
 
-static bool count_produced(void *context, uint64_t number, struct pool_job *job)
+static bool count_produced(void *context, uint64_t, struct pool_job *)
 {
-    (void) number;
-    (void) job;
     atomic_fetch_add((atomic_uint *) context, 1);
     return true;
 }
 
 /* The pause lets the threads run as far ahead as they may. */
-static bool end_at_the_tenth(void *context, uint64_t number, struct run_record *record)
+static bool end_at_the_tenth(void *, uint64_t number, struct run_record *)
 {
-    (void) context;
-    (void) record;
     (void) nanosleep(&(struct timespec){.tv_nsec = 2000000}, NULL);
     return number < 9;
 }

@@ -319,9 +319,8 @@ Test(store, questions_about_ten_times_as_many_runs_take_ten_times_as_long)
     remove_folder(folder);
 }
 
-static bool skip_row(void *context, const struct database_row *row)
+static bool skip_row(void *, const struct database_row *)
 {
-    (void) context, (void) row;
     return true;
 }
 

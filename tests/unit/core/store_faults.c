@@ -59,10 +59,8 @@ static int xClose(sqlite3_file *f)
     return real_of(f)->pMethods->xClose(real_of(f));
 }
 /* A killed process loses nothing that it has written, so no sync must reach the disk. */
-static int xSync(sqlite3_file *f, int flags)
+static int xSync(sqlite3_file *, int)
 {
-    (void) f;
-    (void) flags;
     return step(OPERATION_SYNC);
 }
 static int xFileSize(sqlite3_file *f, sqlite3_int64 *size)
@@ -113,10 +111,9 @@ static const sqlite3_io_methods methods = {.iVersion = 1,
                                            .xSectorSize = xSectorSize,
                                            .xDeviceCharacteristics = xDeviceCharacteristics};
 
-static int open_file(sqlite3_vfs *vfs, const char *name, sqlite3_file *file, int flags, int *out)
+static int open_file(sqlite3_vfs *, const char *name, sqlite3_file *file, int flags, int *out)
 {
     struct shim_file *f = (struct shim_file *) file;
-    (void) vfs;
     f->real = (sqlite3_file *) (void *) (f + 1);
     int error = shim.real->xOpen(shim.real, name, f->real, flags, out);
     f->base.pMethods = f->real->pMethods != NULL ? &methods : NULL;
@@ -124,9 +121,8 @@ static int open_file(sqlite3_vfs *vfs, const char *name, sqlite3_file *file, int
 }
 
 /* The tests do not wait for a lock. Time only seems to pass. */
-static int sleep_not(sqlite3_vfs *vfs, int microseconds)
+static int sleep_not(sqlite3_vfs *, int microseconds)
 {
-    (void) vfs;
     return microseconds;
 }
 
@@ -150,10 +146,8 @@ static bool store_one(const char *path, const struct run_record *record, struct 
     return stored;
 }
 
-static int take_text(void *context, int count, char **values, char **names)
+static int take_text(void *context, int, char **values, char **)
 {
-    (void) count;
-    (void) names;
     (void) snprintf(context, 40, "%s", values[0]);
     return 0;
 }

@@ -84,10 +84,8 @@ Test(etcd_raft, the_same_seed_gives_the_same_run)
     running_close(&other);
 }
 
-static void *resize(void *context, void *old, size_t old_size, size_t new_size)
+static void *resize(void *, void *old, size_t, size_t new_size)
 {
-    (void) context;
-    (void) old_size;
     if (new_size > 0)
         return realloc(old, new_size);
     free(old);

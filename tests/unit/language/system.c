@@ -532,9 +532,8 @@ Test(system, a_value_with_another_effect_gets_a_warning)
 
 /* ---- Formulas -------------------------------------------------------------------------------- */
 
-static bool find_ms(void *context, const char *name, size_t length, struct formula_value *value)
+static bool find_ms(void *, const char *name, size_t length, struct formula_value *value)
 {
-    (void) context;
     *value = (struct formula_value){FORMULA_TIME, 7 * MILLISECOND, NULL};
     return length == 3 && memcmp(name, "a-b", 3) == 0;
 }

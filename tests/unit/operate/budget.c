@@ -4,11 +4,8 @@
 
 #include "analysis/adviser/testbed/testbed.h"
 
-static bool spend_half(void *context, const struct testbed *testbed, size_t number,
-                       struct failure *failure)
+static bool spend_half(void *, const struct testbed *testbed, size_t, struct failure *failure)
 {
-    (void) context;
-    (void) number;
     return budget_spend(testbed->budget, testbed->budget->total / 2, failure);
 }
 

@@ -16,10 +16,8 @@ static struct held_message {
 } waits[WAITS_MAX];
 static uint32_t wait_count;
 
-static void on_record(void *context, const struct world *w, const struct record *r)
+static void on_record(void *, const struct world *, const struct record *r)
 {
-    (void) context;
-    (void) w;
     for (uint32_t i = 0; i < wait_count; i++)
         if (waits[i].held.cause == r->cause) {
             cr_assert_neq(r->kind, RECORD_HELD, "a message waits twice");
@@ -29,10 +27,8 @@ static void on_record(void *context, const struct world *w, const struct record 
         waits[wait_count++].held = *r;
 }
 
-static void *resize(void *context, void *block, size_t old_size, size_t size)
+static void *resize(void *, void *block, size_t, size_t size)
 {
-    (void) context;
-    (void) old_size;
     if (size > 0)
         return realloc(block, size);
     free(block);

@@ -247,10 +247,9 @@ struct first_timers {
     sim_ns at[5];
 };
 
-static void note_timer(void *context, const struct world *w, const struct record *r)
+static void note_timer(void *context, const struct world *, const struct record *r)
 {
     struct first_timers *t = context;
-    (void) w;
     if (r->node < 5 && t->at[r->node] == 0)
         t->at[r->node] = r->at;
 }

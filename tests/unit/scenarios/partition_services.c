@@ -9,9 +9,8 @@ static struct running r;
     "duration: 2s\nalgorithm: lease\ncluster: {" cluster "}\n"                                     \
     "faults: [{at: 1s, partition: " groups "}]"
 
-static void note_members(void *context, const struct world *w, sim_ns at)
+static void note_members(void *context, const struct world *w, sim_ns)
 {
-    (void) at;
     unsigned *digits = context;
     const node_id store = world_node_count(w);
     for (node_id id = 0; id < store; id++)
@@ -19,9 +18,8 @@ static void note_members(void *context, const struct world *w, sim_ns at)
             *digits = *digits * 10 + id + 1;
 }
 
-static void ignore(void *context, const struct world *w, const struct record *record)
+static void ignore(void *, const struct world *, const struct record *)
 {
-    (void) context, (void) w, (void) record;
 }
 
 /* The members that reach s1 at the end of the run, as the digits of a number: 23 is n2 and n3. */

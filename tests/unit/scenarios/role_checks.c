@@ -18,25 +18,20 @@ static double metric_of(const char *name, const char *yaml)
 /* ---- elected_without_quorum ------------------------------------------------------------------ */
 
 /* n1 declares that it needs a majority, but leads after 10 s whatever happens. */
-static size_t state_size(const void *config, unsigned nodes)
+static size_t state_size(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return sizeof(struct node_view);
 }
 
-static void on_start(void *state, struct node *self, const void *config, const void *durable)
+static void on_start(void *state, struct node *self, const void *, const void *)
 {
-    (void) config;
-    (void) durable;
     *(struct node_view *) state = (struct node_view){.leader = NODE_NONE, .voted_for = NODE_NONE};
     if (node_self(self) == 0)
         node_set_timer(self, 0, 10 * SECOND);
 }
 
-static void on_timer(void *state, struct node *self, unsigned timer)
+static void on_timer(void *state, struct node *self, unsigned)
 {
-    (void) timer;
     *(struct node_view *) state
         = (struct node_view){.role = ROLE_LEADER, .leader = 0, .voted_for = NODE_NONE, .term = 1};
     node_lead(self, 1);

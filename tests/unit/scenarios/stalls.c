@@ -65,9 +65,8 @@ Test(stalls, together_makes_one_stall_of_all_machines)
     running_close(&together);
 }
 
-static void add_pause_of_n2(void *context, const struct world *w, const struct record *r)
+static void add_pause_of_n2(void *context, const struct world *, const struct record *r)
 {
-    (void) w;
     *(sim_ns *) context += r->node == 1 ? r->at : 0;
 }
 

@@ -164,10 +164,8 @@ Test(steps, a_run_ends_after_the_last_step_or_its_duration_and_then_settles)
     }
 }
 
-static void *resize(void *context, void *old, size_t old_size, size_t new_size)
+static void *resize(void *, void *old, size_t, size_t new_size)
 {
-    (void) context;
-    (void) old_size;
     if (new_size != 0)
         return realloc(old, new_size);
     free(old);

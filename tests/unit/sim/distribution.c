@@ -93,9 +93,8 @@ static double lognormal_cdf(double x, double median, double sigma)
     return normal(log(x / median) / sigma);
 }
 
-static double exponential_cdf(double x, double mean, double unused)
+static double exponential_cdf(double x, double mean, double)
 {
-    (void) unused;
     return 1 - exp(-x / mean);
 }
 
@@ -184,11 +183,9 @@ Test(distribution, gamma_draws_fit_below_and_above_shape_one)
  * duration. */
 static const int64_t samples[] = {0, 1000, 1000000, 6000000000, 60000000000, DURATION_MAX};
 
-static double samples_cdf(double x, double unused, double unused_either)
+static double samples_cdf(double x, double, double)
 {
     int last = sizeof samples / sizeof *samples - 1, below = 0;
-    (void) unused;
-    (void) unused_either;
     while (below + 1 < last && x >= (double) samples[below + 1])
         below++;
     double from = (double) samples[below], to = (double) samples[below + 1];

@@ -228,13 +228,8 @@ Test(faults, a_subset_always_has_a_kind_that_is_felt)
     cr_assert(busy > 20 && idle > 20, "%u busy, %u idle", busy, idle);
 }
 
-static void takes_its_time(void *state, struct node *self, enum admin_command command,
-                           node_id target)
+static void takes_its_time(void *, struct node *, enum admin_command, node_id)
 {
-    (void) state;
-    (void) self;
-    (void) command;
-    (void) target;
 }
 
 /* Otherwise the node would stay down for ever. */

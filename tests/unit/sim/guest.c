@@ -29,32 +29,26 @@ static size_t rounded(size_t size)
     return (size + 15) / 16 * 16;
 }
 
-static size_t inn_state_size(const void *config, unsigned nodes)
+static size_t inn_state_size(const void *config, unsigned)
 {
-    (void) nodes;
     return rounded(sizeof(struct inn))
            + guest_state_size(&((const struct inn_config *) config)->lodger, &inn_host);
 }
 
-static size_t inn_durable_size(const void *config, unsigned nodes)
+static size_t inn_durable_size(const void *config, unsigned)
 {
-    (void) nodes;
     return guest_durable_size(&((const struct inn_config *) config)->lodger, &inn_host);
 }
 
-static size_t inn_workspace_size(const void *config, unsigned nodes)
+static size_t inn_workspace_size(const void *config, unsigned)
 {
-    (void) nodes;
     return rounded(INN_WORKSPACE)
            + guest_workspace_size(&((const struct inn_config *) config)->lodger);
 }
 
 /* One group for even numbers of nodes, and one for odd numbers. */
-static void inn_groups(const void *config, unsigned nodes, const uint32_t *region_of,
-                       uint32_t *group_of)
+static void inn_groups(const void *, unsigned nodes, const uint32_t *, uint32_t *group_of)
 {
-    (void) config;
-    (void) region_of;
     for (node_id id = 0; id < nodes; id++)
         group_of[id] = id % 2;
 }
@@ -98,9 +92,8 @@ static void inn_on_end(void *state)
     guest_end(((struct inn *) state)->guest);
 }
 
-static struct node_view inn_view(const void *state)
+static struct node_view inn_view(const void *)
 {
-    (void) state;
     return (struct node_view){.leader = NODE_NONE, .voted_for = NODE_NONE};
 }
 
@@ -304,23 +297,19 @@ struct looker {
     node_id self;
 };
 
-static size_t looker_state_size(const void *config, unsigned nodes)
+static size_t looker_state_size(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return sizeof(struct looker);
 }
 
-static size_t looker_workspace_size(const void *config, unsigned nodes)
+static size_t looker_workspace_size(const void *, unsigned nodes)
 {
-    (void) config;
     return nodes * sizeof(uint64_t);
 }
 
-static void looker_on_start(void *state, struct node *self, const void *config, const void *durable)
+static void looker_on_start(void *state, struct node *self, const void *, const void *durable)
 {
     struct looker *l = state;
-    (void) config;
     cr_assert_null(durable);
     l->self = node_self(self);
     struct seen *s = &seen[l->self];
@@ -341,10 +330,9 @@ static void looker_on_start(void *state, struct node *self, const void *config, 
     s->marks = work[node_count(self) - 1] != 0;
 }
 
-static void looker_on_message(void *state, struct node *self, const struct message *message)
+static void looker_on_message(void *state, struct node *, const struct message *message)
 {
     const struct looker *l = state;
-    (void) self;
     const struct {
         node_id about;
     } *m = message->body;
@@ -360,9 +348,8 @@ static void looker_on_timer(void *state, struct node *self, unsigned timer)
     node_send(self, (l->self + 1) % node_count(self), 0, &l->self);
 }
 
-static struct node_view looker_view(const void *state)
+static struct node_view looker_view(const void *)
 {
-    (void) state;
     return (struct node_view){.leader = NODE_NONE, .voted_for = NODE_NONE};
 }
 

@@ -29,10 +29,8 @@ Test(lease_exclusive, a_lease_ends_by_its_holders_clock_whatever_the_rate_is_by_
     cr_expect_eq(lease_broken_by(100000000, 490 * MS), 0, "a fast clock: it ends at 468 ms");
 }
 
-static sim_ns short_timeout(const void *config, unsigned nodes)
+static sim_ns short_timeout(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return 100 * MS;
 }
 

@@ -4,10 +4,8 @@
 
 #include "tests/unit/sim/declaring.h"
 
-static sim_ns within_300_ms(const void *config, unsigned nodes)
+static sim_ns within_300_ms(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return 300 * MS;
 }
 
@@ -116,12 +114,8 @@ Test(liveness, with_random_losses_all_nodes_must_have_agreed_lately)
     cr_expect_eq(agreement_broken(percent, 1500 * MS), 1);
 }
 
-static void never_ends(void *state, struct node *self, enum admin_command command, node_id target)
+static void never_ends(void *, struct node *, enum admin_command, node_id)
 {
-    (void) state;
-    (void) self;
-    (void) command;
-    (void) target;
 }
 
 Test(liveness, a_node_that_never_ends_its_shutdown_follows_nobody)
@@ -156,15 +150,13 @@ Test(liveness, after_the_loss_of_a_disk_the_nodes_need_not_agree)
 
 /* ---- Premises -------------------------------------------------------------------------------- */
 
-static sim_ns some_time(const void *config)
+static sim_ns some_time(const void *)
 {
-    (void) config;
     return 5 * MS;
 }
 
-static sim_ns some_timeout(const void *config, unsigned nodes)
+static sim_ns some_timeout(const void *config, unsigned)
 {
-    (void) nodes;
     return 2 * some_time(config);
 }
 

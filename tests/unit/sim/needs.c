@@ -9,19 +9,14 @@ static struct toy t;
 static struct algorithm declared;
 static struct leader_needs needed;
 
-static struct leader_needs needs(const void *config, unsigned nodes)
+static struct leader_needs needs(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return needed;
 }
 
 /* n3 and n4 follow in one group, the others in another one. */
-static void groups(const void *config, unsigned nodes, const uint32_t *region_of,
-                   uint32_t *group_of)
+static void groups(const void *, unsigned nodes, const uint32_t *, uint32_t *group_of)
 {
-    (void) config;
-    (void) region_of;
     for (node_id id = 0; id < nodes; id++)
         group_of[id] = id == 2 || id == 3;
 }

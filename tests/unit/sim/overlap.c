@@ -192,9 +192,8 @@ Test(overlap, a_busy_node_handles_a_message_after_the_longest_wait)
 static uint32_t looked, parted;
 
 /* Counts the reachable nodes link by link, and compares the number with world_reach(). */
-static void check_reach(void *context, const struct world *w, const struct record *r)
+static void check_reach(void *, const struct world *w, const struct record *r)
 {
-    (void) context;
     if (r->kind != RECORD_CONNECTIVITY)
         return;
     looked++;

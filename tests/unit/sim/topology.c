@@ -141,10 +141,8 @@ Test(topology, a_neighbour_beyond_the_count_violates_legal_calls)
     cr_expect_eq(offender(), 0);
 }
 
-static sim_ns within_300_ms(const void *config, unsigned nodes)
+static sim_ns within_300_ms(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return 300 * MS;
 }
 

@@ -6,10 +6,8 @@
 
 #include "sim/metrics.h"
 
-static void *heap_resize(void *context, void *old, size_t old_size, size_t new_size)
+static void *heap_resize(void *, void *old, size_t, size_t new_size)
 {
-    (void) context;
-    (void) old_size;
     if (new_size == 0) {
         free(old);
         return NULL;
@@ -40,10 +38,8 @@ static const struct message_kind messages[] = {
 };
 static const char *const timers[] = {"tick", "script"};
 
-static size_t state_size(const void *config, unsigned nodes)
+static size_t state_size(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return sizeof(struct toy_state);
 }
 
@@ -148,10 +144,8 @@ static void on_start(void *state, struct node *self, const void *config, const v
     arm_script(s, self);
 }
 
-static void on_message(void *state, struct node *self, const struct message *message)
+static void on_message(void *, struct node *, const struct message *message)
 {
-    (void) state;
-    (void) self;
     cr_assert_lt(((const struct toy_ping *) message->body)->number, 1000000);
 }
 
@@ -228,10 +222,9 @@ struct algorithm toy_counted(void)
     return counted;
 }
 
-static void keep(void *context, const struct world *w, const struct record *r)
+static void keep(void *context, const struct world *, const struct record *r)
 {
     struct toy *t = context;
-    (void) w;
     cr_assert_lt(t->record_count, TOY_RECORDS_MAX);
     if (r->body != NULL)
         t->pings[t->record_count] = ((const struct toy_ping *) r->body)->number;

@@ -231,16 +231,14 @@ Test(world, every_failing_allocation_is_reported_and_leaks_nothing)
 }
 
 /* Only a service gets a timer. When it fires, the service leads, but does not announce that. */
-static void start_service(void *state, struct node *self, const void *config, const void *durable)
+static void start_service(void *, struct node *self, const void *, const void *)
 {
-    (void) state, (void) config, (void) durable;
     if (node_is_service(self))
         node_set_timer(self, TOY_TICK, MILLISECOND);
 }
 
-static void lead_silently(void *state, struct node *self, unsigned timer)
+static void lead_silently(void *state, struct node *, unsigned)
 {
-    (void) self, (void) timer;
     *(bool *) state = true;
 }
 

@@ -5,9 +5,8 @@
 #include "analysis/statistics/student.h"
 
 /* One value of 1 among n - 1 zeros has a standard error of 1 / n. */
-static struct observation one_among_zeros(const void *context, size_t i)
+static struct observation one_among_zeros(const void *, size_t i)
 {
-    (void) context;
     return (struct observation){i, i == 0, 1};
 }
 

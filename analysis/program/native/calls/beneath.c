@@ -132,10 +132,9 @@ static void each_entry(void (*visit)(const struct dirent64 *e, struct buffer *in
     buffer_free(&all);
 }
 
-static void release_chosen(const struct dirent64 *e, struct buffer *unused)
+static void release_chosen(const struct dirent64 *, struct buffer *unused)
 {
     struct stat facts;
-    (void) e;
     if (real(lstat, original, &facts) != 0 || real(access, removal_mark(), F_OK) == 0)
         return;
     if (shows_through(&facts))

@@ -10,9 +10,8 @@
 
 #define COUNT_MAX (UINT64_MAX - 1)
 
-static long read_counter(struct file *f, char *into, long size, struct transfer *t)
+static long read_counter(struct file *f, char *into, long size, struct transfer *)
 {
-    (void) t;
     struct counter *c = (struct counter *) f;
     const uint64_t taken = c->is_semaphore ? 1 : c->count;
     if (size < (long) sizeof taken)

@@ -17,9 +17,8 @@ static enum device_kind kind_of(const struct file *f)
 }
 
 /* Nobody ever types, so a program that ends with its input goes on. */
-static long read_device(struct file *f, char *into, long size, struct transfer *t)
+static long read_device(struct file *f, char *into, long size, struct transfer *)
 {
-    (void) t;
     if (kind_of(f) == DEVICE_KEYBOARD)
         note(KERNEL_SIGN_TERMINAL);
     if (kind_of(f) == DEVICE_ZERO)
@@ -41,9 +40,8 @@ static void print_for_setup(const char *bytes, long length)
     }
 }
 
-static long write_device(struct file *f, const char *bytes, long length, struct transfer *t)
+static long write_device(struct file *f, const char *bytes, long length, struct transfer *)
 {
-    (void) t;
     if (kind_of(f) == DEVICE_OUTPUT)
         events_print(bytes, length);
     else if (kind_of(f) == DEVICE_SETUP_OUTPUT)

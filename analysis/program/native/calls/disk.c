@@ -167,9 +167,8 @@ static long sys_sync_file_range(int fd)
     return 0;
 }
 
-static long read_disk(struct file *f, char *into, long size, struct transfer *t)
+static long read_disk(struct file *, char *into, long size, struct transfer *t)
 {
-    (void) f;
     return t->offset < 0 ? real(read, t->fd, into, size)
                          : real(pread64, t->fd, into, size, t->offset);
 }

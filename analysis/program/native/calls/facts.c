@@ -121,9 +121,8 @@ static void put_stat(struct subject s)
         PROCESS_PAGES);
 }
 
-static void put_sizes(struct subject s)
+static void put_sizes(struct subject)
 {
-    (void) s;
     put("%1$ld %1$ld 0 0 0 0 0\n", PROCESS_PAGES);
 }
 

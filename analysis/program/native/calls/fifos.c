@@ -46,9 +46,8 @@ static void tell_ends(const struct fifo *p, enum direction direction)
             file_changed(&e->file);
 }
 
-static long read_fifo(struct file *f, char *into, long size, struct transfer *t)
+static long read_fifo(struct file *f, char *into, long size, struct transfer *)
 {
-    (void) t;
     struct fifo *p = fifo_of(f);
     const long count = MIN(size, p->bytes.length);
     if (count == 0)
@@ -60,9 +59,8 @@ static long read_fifo(struct file *f, char *into, long size, struct transfer *t)
     return count;
 }
 
-static long write_fifo(struct file *f, const char *bytes, long length, struct transfer *t)
+static long write_fifo(struct file *f, const char *bytes, long length, struct transfer *)
 {
-    (void) t;
     struct fifo *p = fifo_of(f);
     if (p->open[READING] == 0)
         return -EPIPE;

@@ -176,9 +176,8 @@ static long sys_pipe(int fds[2])
     return make_pair(0, 0, fds);
 }
 
-static long sys_socketpair(int family, int type, int protocol, int fds[2])
+static long sys_socketpair(int family, int type, int, int fds[2])
 {
-    (void) protocol;
     const int kind = type & ~(SOCK_CLOEXEC | SOCK_NONBLOCK);
     if (family != AF_UNIX)
         return -EOPNOTSUPP;

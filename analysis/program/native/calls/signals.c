@@ -224,9 +224,9 @@ static long sys_tkill(int thread, int signal)
     return -ESRCH;
 }
 
-static long sys_tgkill(int process, int thread, int signal)
+static long sys_tgkill(int, int thread, int signal)
 {
-    (void) process; /* no number of a thread is used twice */
+    /* no number of a thread is used twice */
     return sys_tkill(thread, signal);
 }
 
@@ -270,9 +270,8 @@ static int readiness(struct file *f)
     return (pending() & ((struct signal_file *) f)->set) != 0 ? POLLIN : 0;
 }
 
-static long read_signals(struct file *f, char *into, long size, struct transfer *t)
+static long read_signals(struct file *f, char *into, long size, struct transfer *)
 {
-    (void) t;
     struct signalfd_siginfo told = {0};
     long done = 0;
     if (size < (long) sizeof told)
@@ -295,9 +294,8 @@ static long read_signals(struct file *f, char *into, long size, struct transfer 
 
 const struct file_type signals_type = {.read = read_signals, .readiness = readiness};
 
-static long sys_signalfd4(int fd, const uint64_t *set, size_t size, int flags)
+static long sys_signalfd4(int fd, const uint64_t *set, size_t, int flags)
 {
-    (void) size;
     struct signal_file *f = fd == -1 ? file_make(FILE_SIGNALS, sizeof *f, O_RDWR)
                                      : descriptor_of_kind(fd, FILE_SIGNALS);
     if (f == NULL)

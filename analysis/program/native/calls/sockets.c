@@ -163,9 +163,8 @@ static long unread(struct file *f)
                                   : 0;
 }
 
-static void describe(const struct file *f, struct stat *facts)
+static void describe(const struct file *, struct stat *facts)
 {
-    (void) f;
     facts->st_mode = S_IFSOCK | 0777;
 }
 

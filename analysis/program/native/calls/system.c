@@ -38,30 +38,26 @@ static long sys_getrandom(void *into, size_t size)
     return size;
 }
 
-static long sys_sched_getaffinity(int thread, size_t size, unsigned long *cores)
+static long sys_sched_getaffinity(int, size_t size, unsigned long *cores)
 {
-    (void) thread;
     if (size < sizeof *cores)
         return -EINVAL;
     *cores = 1;
     return sizeof *cores;
 }
 
-static long sys_sched_setaffinity(int thread, size_t size, const unsigned char *cores)
+static long sys_sched_setaffinity(int, size_t size, const unsigned char *cores)
 {
-    (void) thread;
     return size > 0 && (*cores & 1) != 0 ? 0 : -EINVAL;
 }
 
-static long sys_sched_getparam(int thread, int *priority)
+static long sys_sched_getparam(int, int *priority)
 {
-    (void) thread;
     return *priority = 0;
 }
 
-static long sys_sched_setscheduler(int thread, int policy)
+static long sys_sched_setscheduler(int, int policy)
 {
-    (void) thread;
     return policy == 0 ? 0 : -EPERM;
 }
 
@@ -101,10 +97,8 @@ static long sys_getpriority(void)
     return 20 - self->process->nice;
 }
 
-static long sys_setpriority(int which, int who, int nice)
+static long sys_setpriority(int, int, int nice)
 {
-    (void) which;
-    (void) who;
     if (nice < self->process->nice)
         return -EACCES;
     self->process->nice = MIN(nice, 19);

@@ -59,10 +59,9 @@ static long futex_wait(int *address, int operation, const struct timespec *t, ui
     return outcome == -EINTR && t == NULL ? -ERESTART_CALL : outcome;
 }
 
-static long sys_futex(int *address, int operation, int value, const struct timespec *t,
-                      const int *other, uint32_t last)
+static long sys_futex(int *address, int operation, int value, const struct timespec *t, const int *,
+                      uint32_t last)
 {
-    (void) other;
     const bool is_shared = (operation & FUTEX_PRIVATE_FLAG) == 0;
     const int command = operation & FUTEX_CMD_MASK;
     const uint32_t bits = command == FUTEX_WAIT_BITSET || command == FUTEX_WAKE_BITSET ? last : ~0u;

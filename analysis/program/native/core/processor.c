@@ -15,11 +15,8 @@
 
 /* A caller first asks for the parameters of its state, and uses the system call if that fails. But
  * glibc 2.41 has asked before this library starts, and passes later errors on to the program. */
-static long vdso_getrandom(void *into, size_t size, unsigned flags, const void *state,
-                           size_t state_size)
+static long vdso_getrandom(void *into, size_t size, unsigned, const void *, size_t state_size)
 {
-    (void) flags;
-    (void) state;
     const bool asks_for_parameters = state_size == SIZE_MAX;
     if (asks_for_parameters)
         return call_is_missing();

@@ -104,9 +104,8 @@ void trap_answer(int number, ucontext_t *context)
     }
 }
 
-static void on_call(int signal, siginfo_t *info, void *context)
+static void on_call(int, siginfo_t *info, void *context)
 {
-    (void) signal;
     stacks_signal_came();
     stacks_enter_kernel();
     shortcuts_count_trap(info->si_syscall, context);
@@ -152,10 +151,8 @@ static int spin_sleeps;
 static volatile bool is_hang_report_due;
 
 /* This signal comes at no reproducible moment, so it must change nothing that the program sees. */
-static void on_probe_timer(int signal, siginfo_t *info, void *context)
+static void on_probe_timer(int, siginfo_t *, void *context)
 {
-    (void) signal;
-    (void) info;
     greg_t *registers = ((ucontext_t *) context)->uc_mcontext.gregs;
     const bool may_probe
         = !spins_is_probing() && spin_sleeps < SPIN_SLEEPS_MAX && !machine->is_late;
@@ -190,10 +187,8 @@ static void on_debug_trap(int signal, siginfo_t *info, void *context)
 }
 
 /* Conclave sends this signal to all processes when its time limit is over. */
-static void on_time_limit(int signal, siginfo_t *info, void *context)
+static void on_time_limit(int, siginfo_t *, void *context)
 {
-    (void) signal;
-    (void) info;
     const bool has_baton
         = __atomic_load_n(&machine->baton_holder, __ATOMIC_SEQ_CST) == real(getpid, 0);
     if (!has_baton || machine->awaits_event)

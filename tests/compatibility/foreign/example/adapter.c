@@ -121,10 +121,10 @@ static void on_message(void *state, struct node *self, const struct message *m)
     tell(s);
 }
 
-static void on_timer(void *state, struct node *self, unsigned timer)
+static void on_timer(void *state, struct node *self, unsigned)
 {
     struct server *s = state;
-    (void) timer; /* there is only one timer */
+    /* there is only one timer */
     s->self = self;
     vote_tick(s->vote);
     node_set_timer(self, 0, s->options->tick);
@@ -146,10 +146,8 @@ static struct node_view view(const void *state)
 
 /* ---- What it declares ------------------------------------------------------------------------ */
 
-static size_t state_size(const void *config, unsigned nodes)
+static size_t state_size(const void *, unsigned)
 {
-    (void) config;
-    (void) nodes;
     return sizeof(struct server);
 }
 
@@ -166,9 +164,8 @@ static const char *check(const void *config, unsigned nodes, const char **option
     return nodes < 2 ? "a lone server would lead before its vote is on disk" : NULL;
 }
 
-static sim_ns patience(const void *config, unsigned nodes)
+static sim_ns patience(const void *config, unsigned)
 {
-    (void) nodes;
     return sim_times(((const struct options *) config)->timeout, 2);
 }
 
@@ -177,9 +174,8 @@ static sim_ns liveness_bound(const void *config, unsigned nodes)
     return sim_times(patience(config, nodes), 20);
 }
 
-static int64_t drift_bound(const void *config)
+static int64_t drift_bound(const void *)
 {
-    (void) config;
     return INT64_MAX; /* this algorithm makes no assumption about clocks */
 }
 
