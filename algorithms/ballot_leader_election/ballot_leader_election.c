@@ -67,7 +67,7 @@ static_assert(sizeof timers / sizeof *timers == BLE_TIMER_ROUND + 1, "each timer
 
 static const struct ble_rule *rule_of(const struct ble *b)
 {
-    switch ((enum ble_takeover) b->config->takeover) {
+    switch (b->config->takeover) {
     case TAKEOVER_AGREED:
         return &ble_library;
     case TAKEOVER_ALONE:

@@ -10,11 +10,11 @@
 extern const struct algorithm ballot_leader_election_algorithm;
 
 /* Whether a server that misses the leader asks its neighbours (library.c), or not (artifact.c). */
-enum ble_takeover { TAKEOVER_AGREED, TAKEOVER_ALONE };
+enum ble_takeover : uint32_t { TAKEOVER_AGREED, TAKEOVER_ALONE };
 
 struct ble_config {
     sim_ns heartbeat_delay;
-    uint32_t takeover; /* enum ble_takeover */
+    enum ble_takeover takeover;
     struct breaker_options breaker;
     struct quorum_option quorum;
 };

@@ -45,14 +45,14 @@ enum fle_timer {
     FLE_TIMER_EXIT          /* exit_delay is over */
 };
 
-enum fle_state { FLE_LOOKING, FLE_FOLLOWING, FLE_LEADING };
+enum fle_state : uint32_t { FLE_LOOKING, FLE_FOLLOWING, FLE_LEADING };
 
 /* What a server proposes, or has decided. The vote of a follower names its leader. */
 struct fle_vote {
     uint64_t peer_epoch, round; /* round: the logical clock of its election */
     node_id leader;
     uint32_t zxid_epoch, zxid;
-    uint32_t state; /* enum fle_state of the sender */
+    enum fle_state state; /* of the sender */
     bool again;     /* a repetition, because no answer came */
 };
 
@@ -101,7 +101,7 @@ enum fle_phase {
 };
 
 /* How far a follower is with its leader's data, if that takes time. */
-enum fle_copy { FLE_COPY_NOT_BEGUN, FLE_COPY_RUNS, FLE_COPY_DONE };
+enum fle_copy : uint8_t { FLE_COPY_NOT_BEGUN, FLE_COPY_RUNS, FLE_COPY_DONE };
 
 struct fle {
     const struct fle_config *config;
@@ -118,7 +118,7 @@ struct fle {
     bool exiting;             /* it does nothing any more, but its connections are still open */
     bool flushing, unflushed; /* a write is under way; more must be written after it */
     bool ack_counts;          /* it had not accepted its leader's epoch before */
-    uint8_t copy;             /* enum fle_copy */
+    enum fle_copy copy;
     struct detector detector;
     sim_ns room[]; /* memory that `detector` uses */
 };

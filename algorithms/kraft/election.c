@@ -226,7 +226,7 @@ void kraft_election_timeout(struct kraft *k, struct node *self)
 {
     if (k->stopping)
         return; /* it only waits for a new leader, or for KRAFT_TIMER_SHUTDOWN */
-    switch ((enum kraft_state) k->state) {
+    switch (k->state) {
     case KRAFT_UNATTACHED:
     case KRAFT_FOLLOWER:
         if (breaker_allows(k, self))

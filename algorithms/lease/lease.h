@@ -10,7 +10,7 @@
 enum lease_on_loss { LOSS_RETRY, LOSS_EXIT };
 enum lease_identity { IDENTITY_PROCESS, IDENTITY_NODE };
 enum lease_expiry { EXPIRY_OBSERVED, EXPIRY_WALL_CLOCK };
-enum lease_resolution { LEASE_IN_SECONDS, LEASE_IN_MILLISECONDS };
+enum lease_resolution : uint32_t { LEASE_IN_SECONDS, LEASE_IN_MILLISECONDS };
 
 struct lease_config {
     sim_ns lease_duration, renew_deadline, retry_period;
@@ -35,7 +35,7 @@ struct lease_record {
     uint32_t duration_seconds;
     /* Not in Kubernetes. Both follow from the holder's options, so traces leave them out. */
     uint32_t duration_milliseconds; /* in addition to the seconds */
-    uint32_t resolution;            /* of all its times: enum lease_resolution */
+    enum lease_resolution resolution; /* of all its times */
 };
 
 enum lease_message {
@@ -50,7 +50,7 @@ enum lease_message {
     LEASE_MESSAGE_COUNT
 };
 
-enum lease_status {
+enum lease_status : uint32_t {
     LEASE_OK,
     LEASE_NOT_FOUND,
     LEASE_ALREADY_EXISTS,
@@ -75,7 +75,7 @@ struct lease_response {
     uint64_t request;
     uint64_t resource_version;
     struct lease_record record; /* with LEASE_OK */
-    uint32_t status;            /* enum lease_status */
+    enum lease_status status;
     node_id redirect;           /* a store node, or NODE_NONE */
 };
 

@@ -54,7 +54,7 @@ static inline bool lock_stays_with_server(const struct lock_config *config)
     return has_choice && config->changes_server != CHANGES_WHEN_UNANSWERED;
 }
 
-enum lock_message {
+enum lock_message : uint32_t {
     ACQUIRE_LOCK,
     RENEW_LOCK,
     RELEASE_LOCK,
@@ -100,7 +100,7 @@ struct lock_request {
 struct lock_answer {
     uint64_t owner, token;
     sim_ns sent;
-    uint32_t request; /* enum lock_message */
+    enum lock_message request;
     node_id client, holder;
     node_id redirect; /* with LOCK_ANSWER_UNAVAILABLE: the store's leader, or NODE_NONE */
     bool expires;     /* the holder's lock has a TTL; only for explanations */

@@ -394,7 +394,7 @@ static void on_timer(void *state, struct node *self, unsigned timer)
         return;
     case MONGODB_TIMER_TAKEOVER:
         sim_assert(m->takeover != 0);
-        mongodb_campaign(m, self, (enum mongodb_reason) m->takeover);
+        mongodb_campaign(m, self, m->takeover);
         return;
     case MONGODB_TIMER_VOTES:
         mongodb_lose(m, self);

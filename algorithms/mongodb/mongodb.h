@@ -129,7 +129,7 @@ struct mongodb_member {
     bool answered, granted; /* its vote in this node's candidacy */
 };
 
-enum mongodb_reason {
+enum mongodb_reason : uint8_t {
     MONGODB_ELECTION_TIMEOUT,
     MONGODB_PRIORITY_TAKEOVER,
     MONGODB_CATCHUP_TAKEOVER,
@@ -154,7 +154,7 @@ struct mongodb {
     sim_ns report_fails_at;  /* unless it answers before */
     uint32_t request, taken; /* numbers of the latest fetch, and of the latest answered one */
     uint8_t role, mode, reason;
-    uint8_t takeover;             /* enum mongodb_reason of the scheduled takeover; 0: none */
+    enum mongodb_reason takeover; /* of the scheduled takeover; 0: none */
     bool stepping_down, stopping; /* stopping: it hands over, and then answers until it ends */
     struct detector detector;
     sim_ns rhythm;                   /* time between the latest heartbeats and the next ones */

@@ -67,7 +67,7 @@ struct request_vote { /* also PreVote; then `term` is the term that the sender w
     bool transfer; /* the leader asked for this election, so voters ignore leases (thesis 4.2.3) */
 };
 /* Why a server refuses its vote or pre-vote. messages.c has a sentence for each reason. */
-enum raft_refusal {
+enum raft_refusal : uint32_t {
     NOT_REFUSED,
     REFUSED_OLDER_TERM,
     REFUSED_ALREADY_VOTED,
@@ -81,7 +81,7 @@ struct vote_response { /* a granted pre-vote repeats the term of the request */
     uint64_t term;
     bool granted;
     /* The rest only explains the answer in traces. No server reads it. */
-    uint32_t refusal; /* enum raft_refusal */
+    enum raft_refusal refusal;
     node_id voted_for, leader;
     sim_ns silence; /* time since the sender last heard from the leader */
 };

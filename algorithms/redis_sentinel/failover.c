@@ -200,7 +200,7 @@ static void reconfigure_replicas(struct sentinel *s, struct node *self)
     uint32_t under_way = 0;
     for (node_id id = 0; id < s->servers; id++)
         if (is_other_replica(s, id)) {
-            uint8_t state = sentinel_instance(s, id)->reconfiguration;
+            enum sentinel_reconfiguration state = sentinel_instance(s, id)->reconfiguration;
             under_way += state == RECONF_SENT || state == RECONF_IN_PROGRESS;
         }
     sim_assert(under_way < s->servers);

@@ -120,7 +120,12 @@ struct node_view redis_server_view(const struct redis_server *s);
 
 /* ---- A sentinel ------------------------------------------------------------------------------ */
 
-enum sentinel_reconfiguration { RECONF_NONE, RECONF_SENT, RECONF_IN_PROGRESS, RECONF_DONE };
+enum sentinel_reconfiguration : uint8_t {
+    RECONF_NONE,
+    RECONF_SENT,
+    RECONF_IN_PROGRESS,
+    RECONF_DONE
+};
 
 /* What a sentinel knows of a server or of another sentinel; in its workspace, by node. Times are
  * on its wall clock, as in Redis. */
@@ -134,7 +139,7 @@ struct sentinel_instance {
     sim_ns informed_at, link_down, role_since, master_since;
     node_id replicates; /* itself: it is a master; NODE_NONE: not known yet */
     uint64_t offset;
-    uint8_t reconfiguration; /* enum sentinel_reconfiguration */
+    enum sentinel_reconfiguration reconfiguration;
     sim_ns reconfigured_at;
 
     /* another sentinel, as its answers say */

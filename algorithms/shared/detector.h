@@ -24,10 +24,15 @@
 
 /* ---- Options --------------------------------------------------------------------------------- */
 
-enum detector_timeouts { DETECTOR_RANDOMIZED, DETECTOR_FIXED, DETECTOR_PHI, DETECTOR_DYNATUNE };
+enum detector_timeouts : uint32_t {
+    DETECTOR_RANDOMIZED,
+    DETECTOR_FIXED,
+    DETECTOR_PHI,
+    DETECTOR_DYNATUNE
+};
 
 struct detector_options {
-    uint32_t timeouts;  /* enum detector_timeouts */
+    enum detector_timeouts timeouts;
     uint32_t estimated; /* 1: phi accrual. Algorithms with only two choices use this member */
     bool priority_timeouts;
     struct phi_options phi;

@@ -57,7 +57,7 @@ struct traits {
     double store_away;   /* the longest fault that takes the whole store away, and then ends */
     double warm_up;      /* the longest that a new leader is expected to need */
     uint64_t model;      /* equal for the same system, or else the same algorithm; 0: unknown */
-    uint32_t guard;      /* enum operation_guard */
+    enum operation_guard guard;
     bool knows_guard;    /* the scenario is known, and has this guard with every seed */
     bool writes;         /* there is a workload */
     bool writes_outside; /* see workload_writes_outside() */

@@ -5,7 +5,7 @@
 #include "sim/engine/world_state.h"
 
 /* The links to which a condition applies. The sets are those of the fault (see schedule_set()). */
-enum condition_links {
+enum condition_links : uint32_t {
     LINKS_ALL,
     LINKS_OF,      /* from or to a node of SET_TARGET */
     LINKS_BETWEEN, /* between SET_FROM and SET_TO, in both directions */
@@ -15,7 +15,7 @@ enum condition_links {
 struct active_condition { /* of the network, by a fault */
     uint32_t occurrence;
     uint32_t slot;                      /* of the fault; for `links` */
-    uint32_t links;                     /* enum condition_links */
+    enum condition_links links;
     uint64_t rate;                      /* of loss, or of duplicates */
     const struct distribution *latency; /* borrowed */
     uint64_t severity;                  /* orders the conditions of one kind */

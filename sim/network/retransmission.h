@@ -23,7 +23,7 @@
 /* The coarsest step of the timer wheel that RETRANSMISSION_MAX reaches. */
 #define RETRANSMISSION_PHASES (2048 * MILLISECOND)
 
-enum retransmission_step {
+enum retransmission_step : uint8_t {
     RETRANSMIT_NOTHING, /* no message lacks its answer */
     RETRANSMIT_PROBE,   /* the last packet, whose answer shows what is missing */
     RETRANSMIT_FAST,    /* the answer to a later packet has shown it */
@@ -50,7 +50,7 @@ struct retransmission { /* of one sender; all zero: nothing to do */
     sim_ns oldest_sent; /* when the oldest packet without an answer last left */
     sim_ns repaired;    /* when the first repetition left that arrived; or SIM_FOREVER */
     sim_ns round_trip, timeout;
-    uint8_t step;    /* enum retransmission_step */
+    enum retransmission_step step;
     uint8_t room;    /* so many new packets may leave, if the window allows it */
     uint8_t answers; /* to new packets, since `oldest_sent` */
     bool has_later_packets, has_probed, is_recovering, has_answers;

@@ -40,17 +40,18 @@ struct etcd_raft_synced {
 struct etcd_raft_snap_received {
     uint32_t index;
 };
-struct etcd_raft_failed {
-    uint32_t defect; /* enum etcd_raft_defect */
-};
 
 /* The reason why the library ends its process. */
-enum etcd_raft_defect {
+enum etcd_raft_defect : uint32_t {
     DEFECT_NONE,
     DEFECT_PANIC,
     DEFECT_LOG_LOST, /* "tocommit is out of range. Was the raft log corrupted, truncated, or lost?"
                       */
     DEFECT_DISK_FULL /* the log has entries of more terms than a simulated disk holds */
+};
+
+struct etcd_raft_failed {
+    enum etcd_raft_defect defect;
 };
 
 /* The state that survives a crash: etcd's write-ahead log and its newest snapshot. */

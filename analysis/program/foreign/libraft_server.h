@@ -66,18 +66,19 @@ struct libraft_set_vote {
 struct libraft_synced {
     uint32_t writes;
 };
-struct libraft_failed {
-    uint32_t defect; /* enum libraft_defect */
-};
 
 /* The reason why the library ends its process. */
-enum libraft_defect {
+enum libraft_defect : uint32_t {
     DEFECT_NONE,
     DEFECT_UNAVAILABLE,  /* the library stopped after an error that it cannot handle */
     DEFECT_UNKNOWN_PEER, /* it sends to a server that does not exist: a wild pointer in production
                           */
     DEFECT_START,        /* the library did not start */
     DEFECT_MEMORY        /* the library stopped because its heap is full */
+};
+
+struct libraft_failed {
+    enum libraft_defect defect;
 };
 
 #define LIBRAFT_ADDRESS_MAX 16

@@ -132,7 +132,7 @@ static void end_leadership(const struct hosting *h, struct announcer *a, struct 
 {
     const struct world *w = h->run->world;
     if (s->has_reason)
-        step_down(a, self, (enum step_down_reason) s->reason);
+        step_down(a, self, s->reason);
     else if (world_is_stopping(w, world_current_node(w)))
         step_down(a, self, STEP_DOWN_STOP);
     else if (h->program->hello.algorithm.only_holds_lock)

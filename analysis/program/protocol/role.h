@@ -10,7 +10,7 @@ struct shown {
     struct node_view view;
     bool has_term, has_reason;
     bool is_transfer; /* a candidate stands because its leader has asked it to */
-    unsigned reason;  /* enum step_down_reason */
+    enum step_down_reason reason;
 };
 
 /* Without `has_term`, it gives s->view the number of the leadership. */
