@@ -14,13 +14,14 @@ enum claim_use {
 
 /* `option` names the file in messages, and must stay valid; it can be NULL. False after *failure:
  * the file clashes with an earlier claim. */
-bool claims_add(enum claim_use use, const char *path, const char *option, struct failure *failure);
+[[nodiscard]] bool claims_add(enum claim_use use, const char *path, const char *option,
+                              struct failure *failure);
 
 /* Whether the command may replace this file now. output.h asks this for every file, also for one
  * whose name the command has derived. */
-bool claims_allow_output(const char *path, struct failure *failure);
+[[nodiscard]] bool claims_allow_output(const char *path, struct failure *failure);
 /* Whether any claim names this file. */
-bool claims_include(const char *path);
+[[nodiscard]] bool claims_include(const char *path);
 
 /* Forgets all claims. */
 void claims_end(void);

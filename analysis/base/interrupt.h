@@ -5,7 +5,7 @@
 
 /* After this call, the first signal only sets the flag of interrupt_came(). */
 void interrupt_catch(void);
-bool interrupt_came(void);
+[[nodiscard]] bool interrupt_came(void);
 /* Ends the program by the signal that came, so that a shell loop or a job script stops, too. Call
  * it last. Returns if no signal came. */
 void interrupt_end(void);

@@ -12,11 +12,11 @@
 
 /* Opens a new file to write and read; a signal that ends the program removes it, too. The path must
  * stay valid until leftovers_forget_file(). Returns the descriptor, or -1 and errno. */
-int leftovers_create_file(const char *path, mode_t mode);
+[[nodiscard]] int leftovers_create_file(const char *path, mode_t mode);
 void leftovers_forget_file(const char *path);
 
 /* Like mkdtemp(), but returns 0 or an errno. */
-int leftovers_make_folder(char *pattern);
+[[nodiscard]] int leftovers_make_folder(char *pattern);
 /* Removes only the contents. It follows no links. */
 void leftovers_clear_folder(const char *path);
 void leftovers_remove_folder(const char *path);
@@ -29,6 +29,6 @@ struct leftover_child {
 
 void leftovers_add_child(struct leftover_child *child);
 /* Waits for its end. *status is that of waitpid(). Returns 0 or an errno. */
-int leftovers_await_child(struct leftover_child *child, int *status);
+[[nodiscard]] int leftovers_await_child(struct leftover_child *child, int *status);
 
 #endif

@@ -21,42 +21,42 @@ struct output {
 
 /* Opens /dev/null for each of the descriptors 0 to 2 that is closed. Otherwise a file would get
  * that number, and receive the messages. main() calls this first. */
-bool output_open_standard_descriptors(void);
+[[nodiscard]] bool output_open_standard_descriptors(void);
 
 /* Whether the file could be written now. This leaves no file, and does not open a pipe. */
-bool output_check(const char *path, struct failure *failure);
+[[nodiscard]] bool output_check(const char *path, struct failure *failure);
 /* Whether an output of one of these kinds may take this path, by the rule of output_kinds.h. A
  * device, a pipe and a descriptor lose nothing. `option` is for the message, and can be NULL. */
-bool output_may_replace(const char *path, unsigned kinds, const char *option,
-                        struct failure *failure);
+[[nodiscard]] bool output_may_replace(const char *path, unsigned kinds, const char *option,
+                                      struct failure *failure);
 /* Whether anything has this name, even a broken link. */
-bool output_exists(const char *path);
+[[nodiscard]] bool output_exists(const char *path);
 
 /* Opens a file for writing. "-" means standard output. It refuses an input of the command,
  * another output, a file that output_may_replace() protects, and HTML under the ending of another
  * format. */
-bool output_open(struct output *o, const char *path, enum output_kind kind,
-                 struct failure *failure);
+[[nodiscard]] bool output_open(struct output *o, const char *path, enum output_kind kind,
+                               struct failure *failure);
 /* Opens a file that replaces nothing: output_close() fails if the name exists by then. "-" is an
  * ordinary name. A library may write to `temporary` instead of `file`. */
-bool output_open_new(struct output *o, const char *path, enum output_kind kind,
-                     struct failure *failure);
+[[nodiscard]] bool output_open_new(struct output *o, const char *path, enum output_kind kind,
+                                   struct failure *failure);
 /* The destination of a picture, page or trace: `path`, or standard output if `path` is NULL. NULL
  * after *failure if that is a terminal, which cannot show such output. */
 const char *output_choose(const char *path, struct failure *failure);
 /* Writes all buffered bytes and the seal, so that a full disk is noticed while the command can
  * still undo. Call it only after the last write. */
-bool output_flush(struct output *o, struct failure *failure);
+[[nodiscard]] bool output_flush(struct output *o, struct failure *failure);
 /* Completes the file, and gives it its name. With `keep` false, it removes the file instead. */
-bool output_close(struct output *o, bool keep, struct failure *failure);
+[[nodiscard]] bool output_close(struct output *o, bool keep, struct failure *failure);
 /* Writes the text to an open output, and closes it. */
-bool output_finish_with(struct output *o, const char *text, struct failure *failure);
+[[nodiscard]] bool output_finish_with(struct output *o, const char *text, struct failure *failure);
 /* After the file is complete: removes the temporary files that killed commands have left for this
  * path. Only the function can tell them from the user's files of such a name. */
 void output_remove_temporaries(const char *path, bool (*is_unfinished)(const char *temporary));
 
 /* Flushes standard output at the end of the program. False if some bytes could not be written. */
-bool output_flush_stdout(void);
+[[nodiscard]] bool output_flush_stdout(void);
 
 /* After this call, a pipe whose reader has left is no failure: with `conclave … | head`, the reader
  * has what it wants. The command does the rest of its work, and keeps its exit status.

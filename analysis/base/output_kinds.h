@@ -42,21 +42,21 @@ enum output_kind {
 
 /* Whether an output of one of the `kinds` may replace this regular file, which can be missing.
  * False after *failure, whose message begins with `writer`, such as "--junit". */
-bool output_kinds_may_replace(unsigned kinds, const char *path, const char *writer,
-                              struct failure *failure);
+[[nodiscard]] bool output_kinds_may_replace(unsigned kinds, const char *path, const char *writer,
+                                            struct failure *failure);
 
 /* In the pattern, `%` is a number, `@` is a time with nine decimals, and `*` is a text up to the
  * next character of the pattern. */
-bool output_starts_like(const char *text, const char *pattern);
+[[nodiscard]] bool output_starts_like(const char *text, const char *pattern);
 
 /* Writes a complete picture of gnuplot, and adds Conclave's mark to a PNG or PDF. False: errno says
  * why. */
-bool output_kind_write_picture(const char *bytes, size_t size, FILE *file);
+[[nodiscard]] bool output_kind_write_picture(const char *bytes, size_t size, FILE *file);
 
 /* Appends the seal to a complete file, if its kind has one. The stream's descriptor must allow
  * reading. False: errno says why. */
-bool output_kind_seal(enum output_kind kind, FILE *file);
+[[nodiscard]] bool output_kind_seal(enum output_kind kind, FILE *file);
 /* Whether this line of a scenario is a seal. It does not belong into an altered copy. */
-bool output_kind_is_seal(const char *line);
+[[nodiscard]] bool output_kind_is_seal(const char *line);
 
 #endif

@@ -15,7 +15,7 @@ double seconds_now(void);
 /* The progress is hidden if the user wants quiet, or if standard error is no terminal. */
 struct progress progress_begin(bool quiet);
 /* Whether it is time for a message. Quick work gets none. `p` can be NULL. */
-bool progress_is_due(const struct progress *p);
+[[nodiscard]] bool progress_is_due(const struct progress *p);
 /* Replaces the last message, like printf(), if it is time for that. `p` can be NULL. */
 void progress_say(struct progress *p, const char *format, ...)
     __attribute__((format(printf, 2, 3)));

@@ -31,9 +31,9 @@ void text_end(void);
 void text_begin_colours(void);
 /* Turns colours off if a text from outside has an escape code, which would pass with them. */
 void text_distrust(const char *text);
-bool text_has_colours(void);
+[[nodiscard]] bool text_has_colours(void);
 /* Whether the file is a terminal that understands escape codes. */
-bool text_is_terminal(FILE *file);
+[[nodiscard]] bool text_is_terminal(FILE *file);
 
 /* The width of standard output, for the layout of tables: at least 40; INT_MAX if it has none. */
 int text_columns(void);

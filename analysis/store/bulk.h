@@ -35,16 +35,16 @@ struct bulk {
 /* Prepares for so many columns of a table. `target` is its name, and may name the columns in
  * brackets. Each table needs a `name` of its own. This function and the others return false after
  * an error that SQLite knows. bulk_close() is fine in any case. */
-bool bulk_open(struct bulk *bulk, struct sqlite3 *db, const char *name, const char *target,
-               unsigned columns);
+[[nodiscard]] bool bulk_open(struct bulk *bulk, struct sqlite3 *db, const char *name,
+                             const char *target, unsigned columns);
 void bulk_close(struct bulk *bulk);
 
 /* Whether bulk_flush() must come before the next row. */
-bool bulk_is_full(const struct bulk *bulk);
+[[nodiscard]] bool bulk_is_full(const struct bulk *bulk);
 /* The values of one more row, all NULL at first. They may be set until the next call. */
 struct bulk_value *bulk_add(struct bulk *bulk);
 /* Writes the rows that wait. Call it before each COMMIT. */
-bool bulk_flush(struct bulk *bulk);
+[[nodiscard]] bool bulk_flush(struct bulk *bulk);
 /* Drops the rows that wait. Call it after a rollback. */
 void bulk_forget(struct bulk *bulk);
 

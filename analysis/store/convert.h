@@ -13,6 +13,7 @@ struct sqlite3;
 /* The caller has called rows_configure() and begun a transaction, and must roll it back if this
  * function returns false: then the file stays as it was. If something of the user's would be lost
  * or would stop working, *failure names it as a user error. */
-bool convert_file(struct sqlite3 *db, int version, const char *path, struct failure *failure);
+[[nodiscard]] bool convert_file(struct sqlite3 *db, int version, const char *path,
+                                struct failure *failure);
 
 #endif

@@ -17,14 +17,14 @@ struct copy_source {
 };
 
 /* False: *failure says why. source_close() is fine in any case. */
-bool source_open(struct copy_source *source, struct sqlite3 *db, int version, const char *path,
-                 struct failure *failure);
+[[nodiscard]] bool source_open(struct copy_source *source, struct sqlite3 *db, int version,
+                               const char *path, struct failure *failure);
 void source_close(struct copy_source *source);
 
 /* The number that the next run gets. False: there is none. */
-bool source_next(const struct copy_source *source, int64_t *run);
+[[nodiscard]] bool source_next(const struct copy_source *source, int64_t *run);
 /* Copies the next run with all its rows, and goes on to the one after it. */
-bool source_copy(struct copy_source *source, struct rows *target, const char *target_path,
-                 struct failure *failure);
+[[nodiscard]] bool source_copy(struct copy_source *source, struct rows *target,
+                               const char *target_path, struct failure *failure);
 
 #endif

@@ -16,7 +16,7 @@ const char *earlier_definition(enum table_id id);
 /* How many columns the table had in a version; 0: that version did not have the table. */
 unsigned earlier_column_count(enum table_id id, int version);
 /* Whether a version has it as an ordinary table, which has row ids. */
-bool earlier_is_table(enum table_id id, int version);
+[[nodiscard]] bool earlier_is_table(enum table_id id, int version);
 
 /* These functions return SQL; free it with sqlite3_free(). */
 

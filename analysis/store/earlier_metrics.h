@@ -21,6 +21,6 @@ void earlier_metrics_write_name(struct sqlite3_str *sql, int version);
  * The connection needs earlier_metrics_define(). */
 #define WITH_PRESENT_NAMES(text) "conclave_present_names(" text ")"
 /* False after an error that SQLite knows. */
-bool earlier_metrics_define(struct sqlite3 *db);
+[[nodiscard]] bool earlier_metrics_define(struct sqlite3 *db);
 
 #endif

@@ -30,16 +30,17 @@ struct identity_reader {
 void identity_open(struct identity_reader *reader, struct database *database,
                    struct failure *failure);
 /* This function and the next two return false with the reader's failure. */
-bool identity_close(struct identity_reader *reader);
+[[nodiscard]] bool identity_close(struct identity_reader *reader);
 
 /* The texts are valid until the reader's next use. Runs before 0.12.0 do not record which of their
  * settings were drawn, so all keys of `draw` count as drawn, even if --set has fixed them. */
-bool identity_of_run(struct identity_reader *reader, int64_t run,
-                     struct variant_identity *identity);
+[[nodiscard]] bool identity_of_run(struct identity_reader *reader, int64_t run,
+                                   struct variant_identity *identity);
 /* What identity_of_run() will give for the runs of a scenario. The texts are in the arena, or are
  * borrowed from the scenario. */
-bool identity_of_scenario(const struct identity_reader *reader, const struct scenario *scenario,
-                          struct arena *arena, struct variant_identity *identity);
+[[nodiscard]] bool identity_of_scenario(const struct identity_reader *reader,
+                                        const struct scenario *scenario, struct arena *arena,
+                                        struct variant_identity *identity);
 
 struct variant_identity identity_copy(struct arena *arena, const struct variant_identity *from);
 /* What `own` has, such as "the algorithm `bully` instead of `raft`". NULL: both are the same.

@@ -18,7 +18,8 @@
  *
  * *missing becomes a text that says which runs of the sweep are in no database. The caller frees
  * it. NULL: all runs are there, or the databases do not know what was planned. */
-bool store_merge(const char *output, const char *const *inputs, unsigned count, int64_t *runs,
-                 bool *is_observed, char **missing, struct failure *failure);
+[[nodiscard]] bool store_merge(const char *output, const char *const *inputs, unsigned count,
+                               int64_t *runs, bool *is_observed, char **missing,
+                               struct failure *failure);
 
 #endif

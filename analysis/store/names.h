@@ -35,7 +35,7 @@ struct names {
 void names_usual(struct names *names);
 /* The names in a file of this version. A table that the version lacks has the names that a
  * conversion gives it. False after an error that SQLite knows. */
-bool names_read(struct names *names, struct sqlite3 *db, int version);
+[[nodiscard]] bool names_read(struct names *names, struct sqlite3 *db, int version);
 /* What stands before the usual name of a column; "" in most files. */
 const char *names_column_prefix(const struct names *names, enum table_id id, unsigned column);
 /* The same by the column's usual name, which the table must have. */

@@ -17,14 +17,15 @@ struct failure;
 struct sqlite3;
 
 /* These functions return false after an error that SQLite knows. */
-bool numbering_read(struct sqlite3 *db, int64_t *offset);
-bool numbering_write(struct sqlite3 *db, int64_t offset);
+[[nodiscard]] bool numbering_read(struct sqlite3 *db, int64_t *offset);
+[[nodiscard]] bool numbering_write(struct sqlite3 *db, int64_t offset);
 /* The highest number that the database holds, or that its sweep has planned. All shards of a sweep
  * get the same answer. A number above NUMBERING_OFFSET_MAX can come out lower, but stays above it.
  */
-bool numbering_last(struct sqlite3 *db, int64_t *last);
+[[nodiscard]] bool numbering_last(struct sqlite3 *db, int64_t *last);
 
 /* numbering_read() for a database that is open for reading. False with *failure. */
-bool numbering_of(struct database *database, int64_t *offset, struct failure *failure);
+[[nodiscard]] bool numbering_of(struct database *database, int64_t *offset,
+                                struct failure *failure);
 
 #endif

@@ -52,14 +52,15 @@ struct replacement {
 
 /* Whether the sweep may add its runs. The database must be empty; or, with `resume`, hold runs of
  * the same text and build. A refusal names the runs that --replace would delete. */
-bool old_runs_allow_more(const struct old_runs *old, bool resume);
+[[nodiscard]] bool old_runs_allow_more(const struct old_runs *old, bool resume);
 /* Whether the sweep may replace runs. All runs must be simulated and have the scenario's title.
  * Those that stay must also have its text and this build, and their variants must be complete.
  * If runs stay in a shard, each shard must get a new run. */
-bool old_runs_allow_replacement(const struct old_runs *old, struct replacement *replacement);
+[[nodiscard]] bool old_runs_allow_replacement(const struct old_runs *old,
+                                              struct replacement *replacement);
 /* Whether a run that --replace would delete has a number up to `offset`; see numbering.h. */
-bool old_runs_have_kept(const struct old_runs *old, int64_t offset, bool *has_kept);
+[[nodiscard]] bool old_runs_have_kept(const struct old_runs *old, int64_t offset, bool *has_kept);
 /* Deletes the runs, inside the caller's transaction. The user's own tables stay. */
-bool old_runs_delete(const struct old_runs *old);
+[[nodiscard]] bool old_runs_delete(const struct old_runs *old);
 
 #endif

@@ -13,9 +13,10 @@ struct database;
 
 /* Call it before the runs that meet the condition `replaced` are deleted. A variant with a new name
  * follows its predecessor in the sweep, or else takes the first place that becomes free. */
-bool places_keep(struct sqlite3 *db, const struct sweep_scope *scope, const char *replaced);
-bool places_copy(struct sqlite3 *from, struct sqlite3 *to);
+[[nodiscard]] bool places_keep(struct sqlite3 *db, const struct sweep_scope *scope,
+                               const char *replaced);
+[[nodiscard]] bool places_copy(struct sqlite3 *from, struct sqlite3 *to);
 /* Lower places come first, and several variants can have the same one. INT64_MAX: it has none. */
-bool place_read(struct database *database, const char *variant, int64_t *place);
+[[nodiscard]] bool place_read(struct database *database, const char *variant, int64_t *place);
 
 #endif

@@ -18,10 +18,11 @@ struct planned_variants {
 
 /* Stores them instead of those before; none removes the table. This function and the next one
  * return false after an error that SQLite knows. */
-bool planned_variants_write(struct sqlite3 *db, const struct planned_variants *variants);
+[[nodiscard]] bool planned_variants_write(struct sqlite3 *db,
+                                          const struct planned_variants *variants);
 /* Gives none for a database without the table. The arena holds them. */
-bool planned_variants_read(struct sqlite3 *db, struct arena *arena,
-                           struct planned_variants *variants);
+[[nodiscard]] bool planned_variants_read(struct sqlite3 *db, struct arena *arena,
+                                         struct planned_variants *variants);
 
 /* As identity_difference(), for the parts that are stored. */
 const char *planned_variant_difference(struct arena *arena, const struct variant_identity *own,

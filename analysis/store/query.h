@@ -18,8 +18,8 @@ struct database *database_open(const char *path, struct failure *failure);
 /* database_open() refuses observed runs, which come from logs. This one accepts them. */
 struct database *database_open_any(const char *path, struct failure *failure);
 const char *database_path(const struct database *d); /* as it was opened */
-bool database_is_observed(const struct database *d);
-bool database_has_one_run(struct database *d); /* false after an error, too */
+[[nodiscard]] bool database_is_observed(const struct database *d);
+[[nodiscard]] bool database_has_one_run(struct database *d); /* false after an error, too */
 void database_close(struct database *d);       /* NULL is fine */
 /* The metric that a command shows if the user names none. It is `name`, except that a database of
  * an earlier version may have the nearest metric under another name. */
@@ -42,8 +42,8 @@ struct distinct *database_repeated_runs(struct database *d);
 typedef bool database_visitor(void *context, const struct database_row *row);
 
 /* Runs a query. `number` is the value of ?9. False: *failure says why. */
-bool database_each(struct database *d, const char *sql, int64_t number, database_visitor *visitor,
-                   void *context, struct failure *failure);
+[[nodiscard]] bool database_each(struct database *d, const char *sql, int64_t number,
+                                 database_visitor *visitor, void *context, struct failure *failure);
 
 /* The same for callers with a loop of their own: open, bind (the first parameter is 1), call
  * cursor_next() until it returns false, and close. NULL: *failure says why. */
@@ -52,15 +52,15 @@ void cursor_bind_number(struct database_cursor *cursor, int index, int64_t numbe
 /* Begins the query again. Bind other numbers after this call. */
 void cursor_again(struct database_cursor *cursor);
 /* False at the end, or after an error. cursor_close() reports the error. */
-bool cursor_next(struct database_cursor *cursor);
+[[nodiscard]] bool cursor_next(struct database_cursor *cursor);
 const struct database_row *cursor_row(const struct database_cursor *cursor);
 /* False if reading failed. NULL is fine, and counts as failed. */
-bool cursor_close(struct database_cursor *cursor, struct failure *failure);
+[[nodiscard]] bool cursor_close(struct database_cursor *cursor, struct failure *failure);
 
 /* The first column is 0. A text is valid until the next row; it is NULL if the column is NULL. */
 const char *row_text(const struct database_row *row, int column);
 int64_t row_number(const struct database_row *row, int column);
 double row_real(const struct database_row *row, int column);
-bool row_is_null(const struct database_row *row, int column);
+[[nodiscard]] bool row_is_null(const struct database_row *row, int column);
 
 #endif

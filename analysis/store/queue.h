@@ -19,13 +19,14 @@ struct store_queue {
 };
 
 /* Stores a run now or later, and takes the record over. `id` is as for store_write(). */
-bool store_queue_add(struct store_queue *q, struct run_record *record, int64_t id);
+[[nodiscard]] bool store_queue_add(struct store_queue *q, struct run_record *record, int64_t id);
 /* Stores the runs that wait, unless another program holds the database. */
-bool store_queue_try(struct store_queue *q);
+[[nodiscard]] bool store_queue_try(struct store_queue *q);
 /* Stores the runs that wait. Waits for the database until interrupt_came(). */
-bool store_queue_flush(struct store_queue *q);
+[[nodiscard]] bool store_queue_flush(struct store_queue *q);
 /* Whether `store` failed only because of a lock. Then it clears the failure, and says so once. */
-bool store_queue_can_wait(struct store_queue *q, const struct store *store, const char *path);
+[[nodiscard]] bool store_queue_can_wait(struct store_queue *q, const struct store *store,
+                                        const char *path);
 /* Drops the runs that wait. The store stays open. */
 void store_queue_close(struct store_queue *q);
 

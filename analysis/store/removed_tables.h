@@ -17,10 +17,10 @@ struct removed_table {
 extern const struct removed_table removed_tables[REMOVED_TABLE_COUNT];
 
 /* Whether a file of this version has removed_tables[removed]. */
-bool removed_table_exists(unsigned removed, int version);
+[[nodiscard]] bool removed_table_exists(unsigned removed, int version);
 
 /* Whether a file of this version has the data of today's column in a removed table. */
-bool removed_has_column(enum table_id id, const char *column, int version);
+[[nodiscard]] bool removed_has_column(enum table_id id, const char *column, int version);
 /* Appends the SQL for the value of such a column, in a query of the table `id` under its name in
  * `names`. The value is NULL where the run has no row in the removed table. */
 void removed_write_value(struct sqlite3_str *sql, enum table_id id, const char *column,

@@ -6,6 +6,6 @@
 #include "analysis/store/rows.h"
 
 /* Writes all tables except for `run` and `origin`. False: as in rows.h. */
-bool result_rows_write(struct rows *rows, const struct run_record *record);
+[[nodiscard]] bool result_rows_write(struct rows *rows, const struct run_record *record);
 
 #endif

@@ -18,15 +18,15 @@ struct rows {
 };
 
 /* Executes SQL and frees it with sqlite3_free(). NULL counts as a failure. */
-bool rows_execute(struct sqlite3 *db, char *sql);
+[[nodiscard]] bool rows_execute(struct sqlite3 *db, char *sql);
 /* Sets a connection up for writing. Call it before the first transaction. */
-bool rows_configure(struct sqlite3 *db);
+[[nodiscard]] bool rows_configure(struct sqlite3 *db);
 /* Prepares to write into a database of today's version. `rows` is zeroed memory, and stays where it
  * is. rows_close() is fine in any case. */
-bool rows_open(struct rows *rows, struct sqlite3 *db);
+[[nodiscard]] bool rows_open(struct rows *rows, struct sqlite3 *db);
 void rows_close(struct rows *rows);
 /* Writes the rows that wait. Call it before each COMMIT. */
-bool rows_flush(struct rows *rows);
+[[nodiscard]] bool rows_flush(struct rows *rows);
 /* Drops the rows that wait. Call it after a rollback. */
 void rows_forget(struct rows *rows);
 

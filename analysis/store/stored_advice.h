@@ -14,12 +14,13 @@ struct stored_advice {
 
 /* The texts live in the arena. All are NULL if the database has no advice, or if runs were added or
  * deleted since. False: *failure says why. */
-bool stored_advice_read(struct database *database, struct arena *arena,
-                        struct stored_advice *advice, struct failure *failure);
+[[nodiscard]] bool stored_advice_read(struct database *database, struct arena *arena,
+                                      struct stored_advice *advice, struct failure *failure);
 
 /* Stores the advice, unless the database also has runs of another scenario. Call it after the last
  * run, outside a transaction. False with *failure. */
 struct store;
-bool store_advice(struct store *s, const struct stored_advice *advice, struct failure *failure);
+[[nodiscard]] bool store_advice(struct store *s, const struct stored_advice *advice,
+                                struct failure *failure);
 
 #endif

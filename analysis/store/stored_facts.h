@@ -38,8 +38,9 @@ struct binding_expectations {
 
 /* Adds those of one run. Before schema 10, only the scenario says which are `sometimes`: it is
  * rebuilt into *stored. If its text is unreadable, all of them bind. False with *failure. */
-bool binding_read(struct database *d, int64_t run, struct stored_scenario *stored,
-                  struct arena *arena, struct binding_expectations *into, struct failure *failure);
-bool binding_has(const struct binding_expectations *binding, const char *text);
+[[nodiscard]] bool binding_read(struct database *d, int64_t run, struct stored_scenario *stored,
+                                struct arena *arena, struct binding_expectations *into,
+                                struct failure *failure);
+[[nodiscard]] bool binding_has(const struct binding_expectations *binding, const char *text);
 
 #endif

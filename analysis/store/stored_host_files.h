@@ -9,8 +9,8 @@
 #include "analysis/store/query.h"
 
 /* These two return false if SQLite fails. *written counts the files that the database has got. */
-bool stored_host_files_write(struct sqlite3 *db, uint32_t *written);
-bool stored_host_files_copy(struct sqlite3 *from, struct sqlite3 *to);
+[[nodiscard]] bool stored_host_files_write(struct sqlite3 *db, uint32_t *written);
+[[nodiscard]] bool stored_host_files_copy(struct sqlite3 *from, struct sqlite3 *to);
 /* After a replay: writes a line for each file that differs from its stored state. */
 void stored_host_files_compare(struct database *d, FILE *out);
 

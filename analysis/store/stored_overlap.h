@@ -19,11 +19,11 @@ struct stored_overlap {
 };
 
 /* False: *failure says why. */
-bool stored_overlap_read(struct database *database, int64_t run, struct stored_overlap *overlap,
-                         struct failure *failure);
+[[nodiscard]] bool stored_overlap_read(struct database *database, int64_t run,
+                                       struct stored_overlap *overlap, struct failure *failure);
 
 /* Whether this version of the program took a cut-off leader for a writer unless the scenario named
  * a guard. */
-bool version_overstates_writers(const char *version);
+[[nodiscard]] bool version_overstates_writers(const char *version);
 
 #endif

@@ -13,7 +13,7 @@ void stored_problems_put_last_outage(struct row *row, const struct problems *pro
 
 /* Reads the next run from rows of the kind RUN_ROWS_PROBLEMS, except for `of_writes`. False: the
  * run has no rows, because it comes from logs or from a version before 0.4.0. */
-bool stored_problems_next(struct run_rows *rows, int64_t run, uint64_t seed,
-                          struct problems *problems);
+[[nodiscard]] bool stored_problems_next(struct run_rows *rows, int64_t run, uint64_t seed,
+                                        struct problems *problems);
 
 #endif

@@ -28,6 +28,6 @@ struct kept_rate *stored_rate_of(struct database *d, int64_t run, struct failure
 struct store;
 /* Stores the rates that have changed in `d`, which reads the same file. Call it outside a
  * transaction. False with *failure. */
-bool stored_rates_write(struct store *s, struct database *d, struct failure *failure);
+[[nodiscard]] bool stored_rates_write(struct store *s, struct database *d, struct failure *failure);
 
 #endif

@@ -15,10 +15,10 @@ struct document;
 struct scenario;
 
 /* These two return false if SQLite fails. */
-bool stored_recordings_write(struct sqlite3 *db, const struct scenario *scenario);
-bool stored_recordings_copy(struct sqlite3 *from, struct sqlite3 *to);
+[[nodiscard]] bool stored_recordings_write(struct sqlite3 *db, const struct scenario *scenario);
+[[nodiscard]] bool stored_recordings_copy(struct sqlite3 *from, struct sqlite3 *to);
 /* Gives the files of a run to the document of its scenario. False: *failure says why. */
-bool stored_recordings_read(struct database *d, int64_t run, struct document *document,
-                            struct failure *failure);
+[[nodiscard]] bool stored_recordings_read(struct database *d, int64_t run,
+                                          struct document *document, struct failure *failure);
 
 #endif

@@ -22,8 +22,8 @@ struct stored_run {
 };
 
 /* False: *failure says why. A missing run is a user error. */
-bool stored_run_read(struct database *d, int64_t id, struct stored_run *run,
-                     struct failure *failure);
+[[nodiscard]] bool stored_run_read(struct database *d, int64_t id, struct stored_run *run,
+                                   struct failure *failure);
 void stored_run_free(struct stored_run *run);
 
 #endif

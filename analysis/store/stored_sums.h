@@ -27,11 +27,12 @@ struct stored_sums {
 };
 
 /* False with *failure; close the reader in any case. */
-bool stored_sums_open(struct stored_sums *reader, struct database *d, struct failure *failure);
+[[nodiscard]] bool stored_sums_open(struct stored_sums *reader, struct database *d,
+                                    struct failure *failure);
 /* One run. Ask for the runs by ascending id. All zero if the run has no sums, because it comes from
  * logs or from a version before 0.7.0. */
 struct problem_sums stored_sums_next(struct stored_sums *reader, int64_t run, uint64_t seed);
 /* False with *failure if reading has failed. Zeroed memory is fine. */
-bool stored_sums_close(struct stored_sums *reader, struct failure *failure);
+[[nodiscard]] bool stored_sums_close(struct stored_sums *reader, struct failure *failure);
 
 #endif

@@ -8,7 +8,7 @@
 
 /* Reads the words of one run, or of all runs if `run` is 0. If runs have different words, the usual
  * words count. False: *failure says why. */
-bool stored_wording_read(struct database *database, int64_t run, struct wording *wording,
-                         struct failure *failure);
+[[nodiscard]] bool stored_wording_read(struct database *database, int64_t run,
+                                       struct wording *wording, struct failure *failure);
 
 #endif

@@ -25,23 +25,24 @@ struct sweep_plan {
     } seeds;
 };
 
-bool sweep_plan_is_auto(const struct sweep_plan *plan);
+[[nodiscard]] bool sweep_plan_is_auto(const struct sweep_plan *plan);
 /* Whether the plan has a run with this number, less the offset, and this seed. `run --db` can give
  * the number of a missing run to another one. */
-bool sweep_plan_has(const struct sweep_plan *plan, int64_t number, int64_t seed);
+[[nodiscard]] bool sweep_plan_has(const struct sweep_plan *plan, int64_t number, int64_t seed);
 /* The same for a run of the seeds to which --resume has added those of the plan. */
-bool sweep_plan_follows(const struct sweep_plan *plan, int64_t number, int64_t seed);
+[[nodiscard]] bool sweep_plan_follows(const struct sweep_plan *plan, int64_t number, int64_t seed);
 /* The test of completeness, for every command. `absent` runs of the plan are not stored. */
-bool sweep_plan_is_complete(const struct sweep_plan *plan, uint64_t absent);
+[[nodiscard]] bool sweep_plan_is_complete(const struct sweep_plan *plan, uint64_t absent);
 
 /* Stores the plan instead of the one before; NULL removes it. Changes nothing if the database has
  * the same plan. This function and the next one return false after an error that SQLite knows. */
-bool sweep_plan_write(struct sqlite3 *db, const struct sweep_plan *plan);
+[[nodiscard]] bool sweep_plan_write(struct sqlite3 *db, const struct sweep_plan *plan);
 /* All fields become 0 if the database has no plan, because its runs are not from a whole sweep. */
-bool sweep_plan_read(struct sqlite3 *db, struct sweep_plan *plan);
+[[nodiscard]] bool sweep_plan_read(struct sqlite3 *db, struct sweep_plan *plan);
 
 /* The same for a database of any version. False with *failure. */
-bool sweep_plan_of(struct database *database, struct sweep_plan *plan, struct failure *failure);
+[[nodiscard]] bool sweep_plan_of(struct database *database, struct sweep_plan *plan,
+                                 struct failure *failure);
 
 /* ---- Missing runs ---------------------------------------------------------------------------- */
 
@@ -59,13 +60,13 @@ struct missing {
 
 /* Adds the plan of a database. False: the database belongs to another sweep, and *failure says so.
  */
-bool missing_add_plan(struct missing *missing, const struct sweep_plan *plan, const char *path,
-                      struct failure *failure);
+[[nodiscard]] bool missing_add_plan(struct missing *missing, const struct sweep_plan *plan,
+                                    const char *path, struct failure *failure);
 /* Passes over a run that is there. Call it for the runs in the order of their numbers, and at the
  * end with INT64_MAX. */
 void missing_pass(struct missing *missing, int64_t run);
 /* Whether runs are known to be missing. `--runs auto` needs only some of the seeds of its plan. */
-bool missing_any(const struct missing *missing);
+[[nodiscard]] bool missing_any(const struct missing *missing);
 /* Says which runs are missing, if any are. The caller frees the text. */
 char *missing_text(const struct missing *missing);
 
@@ -74,7 +75,7 @@ char *missing_text(const struct missing *missing);
 
 /* *clause says how many runs are missing, and what to do. It is NULL if none is, or if the database
  * has no plan. False with *failure. */
-bool missing_runs_read(struct database *database, struct arena *arena, const char **clause,
-                       struct failure *failure);
+[[nodiscard]] bool missing_runs_read(struct database *database, struct arena *arena,
+                                     const char **clause, struct failure *failure);
 
 #endif

@@ -55,8 +55,8 @@ struct stored_storm {
 struct selection select_storms(struct database *d, int64_t run, struct stored_storm *row,
                                struct failure *failure);
 /* *measured is false if the run comes from logs, or was stored before 0.7.0. */
-bool select_has_measured_storms(struct database *d, int64_t run, bool *measured,
-                                struct failure *failure);
+[[nodiscard]] bool select_has_measured_storms(struct database *d, int64_t run, bool *measured,
+                                              struct failure *failure);
 
 struct stored_happening {
     int64_t run, seed;
@@ -89,8 +89,8 @@ struct selection select_periods(struct database *d, int64_t run, enum period_kin
 
 /* The worst election of a run for `bound`, which is an expectation or a metric. 0: no election is
  * responsible. */
-bool select_worst_election(struct database *d, int64_t run, const char *bound, int64_t *number,
-                           struct failure *failure);
+[[nodiscard]] bool select_worst_election(struct database *d, int64_t run, const char *bound,
+                                         int64_t *number, struct failure *failure);
 
 struct stored_line {
     int64_t at_ns;

@@ -15,14 +15,15 @@ struct selection select_values(struct database *d, const char *metric, struct st
                                struct failure *failure);
 
 /* Replaces a metric that no run has by its earlier_substitute(). False: *failure says why. */
-bool select_usual_metric(struct database *d, const char **metric, struct failure *failure);
+[[nodiscard]] bool select_usual_metric(struct database *d, const char **metric,
+                                       struct failure *failure);
 
 /* Whether the metric's estimates come from single times, and not from one value for each run. */
-bool metric_is_sampled(const char *metric);
+[[nodiscard]] bool metric_is_sampled(const char *metric);
 /* The single times behind a metric such as `downtime.p99`, by run. False: the metric has no such
  * times, and *samples was not opened. */
-bool select_samples(struct database *d, const char *metric, struct stored_value *row,
-                    struct selection *samples, struct failure *failure);
+[[nodiscard]] bool select_samples(struct database *d, const char *metric, struct stored_value *row,
+                                  struct selection *samples, struct failure *failure);
 /* Only the samples that the end of their run cut off, with `run` and `value`, in any order. The
  * metric must have samples. */
 struct selection select_open_samples(struct database *database, const char *metric,
@@ -46,8 +47,8 @@ struct stored_part {
 };
 /* The parts of a count or of a sum of times, as settling_part() defines them. False: the rows do
  * not show them, and *parts was not opened. */
-bool select_parts(struct database *d, const char *metric, struct stored_part *row,
-                  struct selection *parts, struct failure *failure);
+[[nodiscard]] bool select_parts(struct database *d, const char *metric, struct stored_part *row,
+                                struct selection *parts, struct failure *failure);
 
 /* For each run, the time in which an old leader only believed that it led. */
 struct selection select_believers(struct database *d, struct stored_value *row,
@@ -63,7 +64,8 @@ struct stored_wins { /* the won elections of a run that have one cause, after th
 struct selection select_wins(struct database *d, struct stored_wins *row, struct failure *failure);
 
 /* 0 if the run has no such metric. */
-bool select_stale_writes(struct database *d, int64_t run, double *count, struct failure *failure);
+[[nodiscard]] bool select_stale_writes(struct database *d, int64_t run, double *count,
+                                       struct failure *failure);
 
 struct stored_metric {
     const char *name;

@@ -48,13 +48,13 @@ struct run_rows {
 
 /* `metric` is the name for RUN_ROWS_METRIC, and else NULL. A database of version 0.1.0 gives the
  * nearest metric that it has. False with *failure. */
-bool run_rows_open(struct run_rows *rows, struct database *d, enum run_rows_kind kind,
-                   const char *metric, struct failure *failure);
+[[nodiscard]] bool run_rows_open(struct run_rows *rows, struct database *d, enum run_rows_kind kind,
+                                 const char *metric, struct failure *failure);
 /* The next row of this run, or NULL. Ask for the runs by ascending id. */
 const struct database_row *run_rows_next(struct run_rows *rows, int64_t run);
 /* The same for RUN_ROWS_METRIC. Ask only once for each run. */
 struct run_metric run_rows_metric(struct run_rows *rows, int64_t run);
 /* False with *failure if reading has failed. Zeroed memory is fine. */
-bool run_rows_close(struct run_rows *rows, struct failure *failure);
+[[nodiscard]] bool run_rows_close(struct run_rows *rows, struct failure *failure);
 
 #endif

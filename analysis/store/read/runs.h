@@ -84,14 +84,15 @@ struct selection select_changed_settings(struct database *d, int64_t run, const 
 
 /* Counts the runs that have the title and the variant of the last run, but another scenario
  * text. */
-bool select_other_texts(struct database *d, int64_t *runs, struct failure *failure);
+[[nodiscard]] bool select_other_texts(struct database *d, int64_t *runs, struct failure *failure);
 
 struct stored_overview {
     int64_t scenarios, algorithms, cluster_sizes, seeds; /* numbers of different ones */
     int64_t first_seed, last_seed;
     double simulated; /* by all runs */
 };
-bool select_overview(struct database *d, struct stored_overview *row, struct failure *failure);
+[[nodiscard]] bool select_overview(struct database *d, struct stored_overview *row,
+                                   struct failure *failure);
 
 struct stored_early_end {
     int64_t run;

@@ -40,11 +40,11 @@ struct selection {
     struct selection_in_memory memory;
 };
 
-bool selection_next(struct selection *s);
+[[nodiscard]] bool selection_next(struct selection *s);
 /* Begins a selection about one run again, for another run. */
 void selection_again(struct selection *s, int64_t run);
 /* False: the failure that the selection was opened with says why. */
-bool selection_close(struct selection *s);
+[[nodiscard]] bool selection_close(struct selection *s);
 
 /* ---- For analysis/store only ----------------------------------------------------------------- */
 
@@ -60,6 +60,6 @@ typedef const struct selected selected_columns[SELECTED_MAX];
 struct selection selection_open(struct database *d, selected_columns columns, int64_t run,
                                 struct failure *failure, const char *from, ...);
 /* Reads the first row, if there is one, and closes. The columns must not be texts. */
-bool selection_first(struct selection s);
+[[nodiscard]] bool selection_first(struct selection s);
 
 #endif
