@@ -8,8 +8,8 @@ function(conclave_objects name)
   target_compile_options(${name} PRIVATE ${CONCLAVE_ANALYSIS_FLAGS})
   target_compile_definitions(${name} PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}")
   target_include_directories(${name} PRIVATE ${generated_headers})
-  target_link_libraries(${name} PRIVATE conclave_options PkgConfig::SQLITE PkgConfig::FYAML Threads::Threads m
-    Iconv::Iconv ${CMAKE_DL_LIBS})
+  target_link_libraries(${name} PRIVATE conclave_options conclave_hardening PkgConfig::SQLITE PkgConfig::FYAML
+    Threads::Threads m Iconv::Iconv ${CMAKE_DL_LIBS})
   if(CONCLAVE_QUICK) # these folders decide and write sentences; the others work on every event, row or line of a log
     set(rarely_run ${ARGN})
     list(FILTER rarely_run INCLUDE REGEX
@@ -128,6 +128,7 @@ function(conclave_executable name options)
   add_executable(${name} ${PROJECT_SOURCE_DIR}/analysis/parts.c)
   target_compile_definitions(${name} PRIVATE ${options})
   target_link_libraries(${name} PRIVATE conclave_options conclave_main ${ARGN})
+  target_link_options(${name} PRIVATE ${hardening_link_options})
 endfunction()
 
 # The same for a program that only our scripts use. It is built on request, and links in a moment.

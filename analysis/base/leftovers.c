@@ -80,7 +80,8 @@ static void remove_entry(int parent, const char *name);
 
 static void remove_contents(int parent, const char *name)
 {
-    (void) fchmodat(parent, name, S_IRWXU, 0); /* a node may have made it read-only */
+    /* A node may have made it read-only. If this fails, the folder may still be writable. */
+    [[maybe_unused]] const int changed = fchmodat(parent, name, S_IRWXU, 0);
     const int descriptor = openat(parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
     if (descriptor < 0)
         return;
