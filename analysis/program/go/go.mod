@@ -2,4 +2,4 @@
 // go.mod names, so that Conclave tests the version that the program ships.
 module conclave
 
-go 1.26
+go 1.27

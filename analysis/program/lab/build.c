@@ -10,7 +10,7 @@
 #include "analysis/program/process/capture.h"
 #include "analysis/program/server_file/server.h"
 
-#define INSTALL_GO "install Go 1.26 or 1.27 from https://go.dev/dl, and put it first on the PATH"
+#define INSTALL_GO "install Go 1.27 from https://go.dev/dl, and put it first on the PATH"
 #define DIGEST_LENGTH 64
 
 /* $1 is the lab, and $2 the module. Neither the go.mod of the present folder nor the settings that

@@ -1,6 +1,6 @@
 module tests
 
-go 1.26
+go 1.27
 
 require conclave v0.0.0
 

@@ -18,7 +18,7 @@ diff -r "$root/tests/compatibility/go/old" old || fail 'gobuild has changed the 
 
 # A server keeps the go line of its own module, also if a newer module requires it, and from a folder `vendor`.
 mkdir new
-printf 'module new\ngo 1.26\nrequire example.com/old v0.0.0\nreplace example.com/old => ../old\ntool example.com/old/language\n' >new/go.mod
+printf 'module new\ngo 1.27\nrequire example.com/old v0.0.0\nreplace example.com/old => ../old\ntool example.com/old/language\n' >new/go.mod
 go mod vendor -C new
 builds new example.com/old/language
 prints "$normal"

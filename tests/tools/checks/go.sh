@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # go [--all]: check the Go module with `go vet`, its tests, and a short test with hashicorp/raft
-# It downloads that library, and a supported release of Go if another one is installed. With --all, it also checks client-go,
-# tests every supported release and all layouts of labs, repeats 200 seeds on a busy machine, compares the libraries with our
+# It downloads that library, and the supported release of Go if another one is installed. With --all, it also checks client-go,
+# tests all layouts of labs, repeats 200 seeds on a busy machine, compares the libraries with our
 # models, and measures the speed.
 source tests/tools/checks/library
 source tests/compatibility/go/library
@@ -12,23 +12,18 @@ need_program
 conclave=$PWD/build/conclave programs=$PWD/build-go
 mkdir -p "$programs"
 
-test_runtime() { # [--all]
-    say "Testing the runtime with $(go env GOVERSION)"
-    build_go "$programs/ordinary" tests/compatibility/go ./ordinary
-    bash tests/compatibility/go/runtime.sh "$conclave" "$programs/ordinary"
-    build_go "$programs/server" tests/compatibility/go ./server
-    bash tests/compatibility/go/servers.sh "$conclave" "$programs/server"
-    bash tests/compatibility/go/modules.sh "$conclave"
-    bash tests/compatibility/native/go.sh "$conclave" "$@" || [ $? = 77 ] # a machine may lack the simulated kernel
-    build_go "$programs/files" tests/compatibility/go ./files
-    bash tests/compatibility/native/crashes.sh "$conclave" "$programs/files"
-    build_go "$programs/properties" tests/compatibility/go ./properties
-    go build -C tests/compatibility/go -o "$programs/properties-plain" ./properties
-    bash tests/compatibility/go/properties.sh "$conclave" "$programs"/properties{,-plain}
-}
-
-use_any_go
-test_runtime "$@"
+use_go
+build_go "$programs/ordinary" tests/compatibility/go ./ordinary
+bash tests/compatibility/go/runtime.sh "$conclave" "$programs/ordinary"
+build_go "$programs/server" tests/compatibility/go ./server
+bash tests/compatibility/go/servers.sh "$conclave" "$programs/server"
+bash tests/compatibility/go/modules.sh "$conclave"
+bash tests/compatibility/native/go.sh "$conclave" "$@" || [ $? = 77 ] # a machine may lack the simulated kernel
+build_go "$programs/files" tests/compatibility/go ./files
+bash tests/compatibility/native/crashes.sh "$conclave" "$programs/files"
+build_go "$programs/properties" tests/compatibility/go ./properties
+go build -C tests/compatibility/go -o "$programs/properties-plain" ./properties
+bash tests/compatibility/go/properties.sh "$conclave" "$programs"/properties{,-plain}
 bash tests/compatibility/go/mistakes.sh "$conclave"
 bash tests/compatibility/go/labs.sh "$conclave" "$@"
 build_go "$programs/hashicorp_raft" "$go_examples" ./hashicorp_raft
@@ -46,13 +41,4 @@ vet_go "$go_examples" ./... conclave/clientgo
 bash tests/compatibility/go/client_go.sh "$conclave" "$programs/client_go"
 bash tests/compatibility/go/repeat.sh "$conclave" "$programs"/{hashicorp_raft,client_go}
 results/real/make-go "$programs"
-tested=$(go env GOVERSION)
-for release in "${go_releases[@]}"; do
-    [[ $tested != "$release".* ]] || continue
-    use_go "$release"
-    test_runtime --all
-    bash tests/compatibility/go/labs.sh "$conclave"
-    build_go "$programs/hashicorp_raft" "$go_examples" ./hashicorp_raft
-    bash tests/compatibility/go/repeat.sh "$conclave" "$programs/hashicorp_raft"
-done
 bash tests/tools/bench/go.sh "$conclave" "$programs/hashicorp_raft"

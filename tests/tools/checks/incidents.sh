@@ -8,7 +8,7 @@ source tests/compatibility/go/library
 need "python3:the judgement of the timelines"
 server=$PWD/analysis/program/servers/$1.yaml
 case $1 in
-    etcd) use_any_go && build_server etcd "$PWD/build-go" && server=$PWD/build-go/etcd.yaml ;;
+    etcd) use_go && build_server etcd "$PWD/build-go" && server=$PWD/build-go/etcd.yaml ;;
     sentinel) need "redis-server:Redis" "redis-sentinel:Redis" ;;
     zookeeper) need "zookeeper:ZooKeeper" ;;
     *) die "incidents knows only the servers etcd, sentinel and zookeeper" ;;

@@ -14,7 +14,7 @@ source tests/compatibility/go/library
 need "python3:the tests of programs"
 need_program
 conclave=$PWD/build/conclave programs=$PWD/build-go
-[[ ${1:-} = native || ${1:-} = shipped ]] || use_any_go
+[[ ${1:-} = native || ${1:-} = shipped ]] || use_go
 
 breaks() { # promise, scenario, server, then options
     local said

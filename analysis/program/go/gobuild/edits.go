@@ -2,9 +2,9 @@ package main
 
 import "strings"
 
-// releases lists the releases of Go whose runtime the edits are tested with. tests/compatibility/go/library
+// release is the release of Go whose runtime the edits are tested with. tests/compatibility/go/library
 // reads this line.
-var releases = []string{"go1.26", "go1.27"}
+const release = "go1.27"
 
 // An edit replaces a passage that occurs exactly once in a file of Go's source. No edit adds a line,
 // so stack traces keep their line numbers. An edit only calls the files in the folder additions.
@@ -66,6 +66,7 @@ var edits = []edit{
 	inLife("runtime/rand.go", "func rand() uint64 {", "return getg().life.mapSeed"),
 	drawsFrom("math/rand/rand.go", "conclaveNumber"),
 	drawsFrom("math/rand/v2/rand.go", "conclaveNumber"),
+	drawsFrom("hash/maphash/maphash.go", "conclaveRand"),
 	drawsFrom("net/dnsclient.go", "conclaveRand"),
 	drawsFrom("os/tempfile.go", "conclaveRand"),
 	{"runtime/alg.go", "rand()))) // any kind of NaN\n\tdefault:\n\t\treturn memhash(p, h, 4)", "conclaveRand())))\n\tdefault:\n\t\treturn memhash(p, h, 4)"},
@@ -93,14 +94,6 @@ var edits = []edit{
 	{"runtime/proc.go", "fn := main_main", "fn := conclaveMain"},
 	{"runtime/proc.go", "if procresize(procs) != nil {", "if conclaveSteady(&procs); procresize(procs) != nil {"},
 	{"runtime/runtime1.go", "envs = make([]string, n)", "if conclaveIsServer() { n = 0 }; envs = make([]string, n)"},
-}
-
-// releaseEdits are for the passages whose place depends on the release of Go.
-func releaseEdits(version string) []edit {
-	if strings.HasPrefix(version, "go1.26.") {
-		return []edit{drawsFrom("hash/maphash/maphash_runtime.go", "conclaveRand")}
-	}
-	return []edit{drawsFrom("hash/maphash/maphash.go", "conclaveRand")}
 }
 
 // machineEdits lead the system calls of a node to conclave/internal/machine. They are for Linux.

@@ -137,12 +137,10 @@ func check(version string, flags []string) error {
 			return fmt.Errorf("the flag -%s does not work with the simulated runtime; leave it out", name)
 		}
 	}
-	for _, release := range releases {
-		if strings.HasPrefix(version, release+".") {
-			return nil
-		}
+	if strings.HasPrefix(version, release+".") {
+		return nil
 	}
 	return fmt.Errorf("this is %s, but Conclave supports only %s, because it edits Go's runtime.\n"+
-		"Install one of them. From go1.21 on, GOTOOLCHAIN=%s.0 before the command downloads it.",
-		version, strings.Join(releases, " and "), releases[len(releases)-1])
+		"Install that release. From go1.21 on, GOTOOLCHAIN=%[2]s.0 before the command downloads it.",
+		version, release)
 }

@@ -23,7 +23,7 @@ func hasMachine(in installation) bool {
 
 // adapt adds the edits and the additions for the source of Go in the folder.
 func (o overlay) adapt(source string, in installation) error {
-	all := append(edits, releaseEdits(in.GOVERSION)...)
+	all := edits
 	if hasMachine(in) {
 		all = append(all, machineEdits(in.GOARCH)...)
 	}

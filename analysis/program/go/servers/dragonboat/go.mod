@@ -1,6 +1,6 @@
 module dragonboat
 
-go 1.26.0
+go 1.27.0
 
 require (
 	conclave v0.0.0 // indirect
