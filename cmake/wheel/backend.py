@@ -3,8 +3,6 @@
 This is also the build backend (PEP 517) of `pip install .`. It needs only Python's standard library.
 """
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import os
@@ -16,9 +14,11 @@ import sysconfig
 import tarfile
 import tempfile
 import time
+import tomllib
 import zipfile
+from collections.abc import Iterable
 from pathlib import Path
-from typing import Iterable, NamedTuple
+from typing import NamedTuple
 
 ROOT = Path(__file__).resolve().parents[2]
 MODULE = "conclave_sim"  # `conclave` is the name of the library for programs in Python
@@ -44,15 +44,16 @@ def version_and_summary() -> tuple[str, str]:
 
 def metadata() -> bytes:
     version, summary = version_and_summary()
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     fields = [
         "Metadata-Version: 2.2",
-        "Name: conclave-sim",
+        f"Name: {project['name']}",
         f"Version: {version}",
         f"Summary: {summary}",
         # No License-Expression: it would have to name the libraries, and only the build finds out which it includes.
         "License: MIT; the notices of included software are in share/doc/conclave/licences and in the playground's page",
         "Classifier: License :: OSI Approved :: MIT License",
-        "Requires-Python: >=3.8",
+        f"Requires-Python: {project['requires-python']}",
         "Description-Content-Type: text/markdown",
     ]
     return "\n".join(fields).encode() + b"\n\n" + (ROOT / "README.md").read_bytes()

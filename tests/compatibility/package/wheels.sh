@@ -6,11 +6,19 @@ python3 -B "$root/tests/compatibility/package/licences.py" "$work"/*.whl "$work"
 mkdir "$work/home"
 cd "$work/home"
 
-user=(env -i "HOME=$work/home" PATH=/usr/bin:/bin LC_ALL=C.UTF-8 PIP_NO_INDEX=1 PIP_DISABLE_PIP_VERSION_CHECK=1)
+# The user has our Python, and otherwise only the system's programs.
+python=$(python3 -c 'import os, sys; print(os.path.realpath(sys.executable))')
+mkdir "$work/bin"
+user=(env -i "HOME=$work/home" "PATH=$work/bin:/usr/bin:/bin" LC_ALL=C.UTF-8 PIP_NO_INDEX=1 PIP_DISABLE_PIP_VERSION_CHECK=1)
 if [ "$(id -u)" -eq 0 ]; then
     chown -R nobody "$work"
     user=(setpriv --reuid=nobody --regid=nogroup --clear-groups "${user[@]}")
 fi
+if ! "${user[@]}" test -x "$python"; then # it lies in the home of root
+    cp -a "${python%/bin/*}" "$work/python"
+    python=$work/python/bin/${python##*/}
+fi
+ln -s "$python" "$work/bin/python3"
 as_user() { "${user[@]}" "$@" >"$work/out" 2>"$work/err" || fail "failed: $*"; }
 
 installs() { # file, then the command
@@ -45,7 +53,7 @@ for wheel in "$work"/*.whl; do
     [[ $wheel == *-py3-none-manylinux_2_34_* ]] || fail "this wheel is not for glibc 2.34: $wheel"
 done
 
-as_user python3 -m venv venv
+as_user /usr/bin/python3 -m venv venv # as Debian's pipx does
 wheel=$(echo "$work"/*_x86_64.whl)
 installs "$wheel" venv/bin/pip install "$wheel"
 installed_at=$(echo "$PWD"/venv/lib/*/site-packages/conclave_sim)

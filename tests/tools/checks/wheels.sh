@@ -11,7 +11,7 @@ else
     need {qemu-user-static,libc6-dev-arm64-cross}":running the program for Arm"
 fi
 
-twine=$(from_pypi twine==6.1.0) sdist=build-package/sdist
+twine=$(from_pypi twine==7.0.0) sdist=build-package/sdist
 rm -rf $sdist && mkdir -p $sdist
 PYTHONPATH=cmake/wheel python3 -B -c "import backend; backend.build_sdist('$sdist')"
 PYTHONPATH=$twine python3 -m twine check --strict build/packages/*.whl $sdist/*

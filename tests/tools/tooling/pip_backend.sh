@@ -20,6 +20,10 @@ step=$(sed '/the compiler runs/q' out | grep 'Running command' | tail -1)
 [[ $step == *'Building wheel'* ]] || fail "the compiler runs in this step: $step"
 
 python3 -m zipfile -e conclave_sim-*.whl wheel
-inside wheel/*.dist-info/METADATA matches '^Metadata-Version: 2\.[2-9]' '^License: MIT' \
+inside wheel/*.dist-info/METADATA matches '^Metadata-Version: 2\.[2-9]' '^License: MIT' '^Requires-Python: >=3\.11$' \
     '^Description-Content-Type: text/markdown' '^# Conclave'
 cmp "$root/LICENSE" wheel/*.dist-info/LICENSE
+
+# Debian's pipx builds with Debian's Python.
+installed /usr/bin/python3 || exit 0
+PATH=$PWD/venv/bin:$PATH PYTHONPATH=source/cmake/wheel /usr/bin/python3 -B -c 'import backend; backend.build_wheel(".")' >out 2>&1 || fail "Debian's Python does not build"
