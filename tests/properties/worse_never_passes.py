@@ -9,7 +9,8 @@ import re
 import subprocess
 import sys
 import tempfile
-from typing import Any, Callable
+from collections.abc import Callable
+from typing import Any
 
 Scenario = dict[str, Any]
 CONCLAVE = sys.argv[1]

@@ -25,7 +25,7 @@ class Sleeper(AsyncNode):
         print("slept", round((time.time() - begun) * 1000), round(time.monotonic() * 1000))
         try:
             await asyncio.wait_for(self.inbox.get(), 0.5)
-        except asyncio.TimeoutError:
+        except TimeoutError:
             print("gave up")
         if self.options["mood"] == "bad":
             raise ValueError("a bad mood")

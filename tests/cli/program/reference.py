@@ -4,7 +4,8 @@ The argument can also name a legal choice. tests/cli/program/conformance_finds_b
 """
 
 import sys
-from typing import Any, Mapping, Sequence
+from collections.abc import Mapping, Sequence
+from typing import Any
 
 import conclave
 

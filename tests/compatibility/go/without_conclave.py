@@ -6,7 +6,7 @@ import asyncio
 import contextlib
 import socket
 import sys
-from typing import AsyncIterator, Awaitable, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable
 
 Gate = Callable[[bytes], Awaitable[None]]  # returns when a request may pass
 

@@ -5,7 +5,7 @@ import os
 import socket
 import subprocess
 import sys
-from typing import Callable
+from collections.abc import Callable
 
 outside, port = sys.argv[1], int(sys.argv[2])
 victim = f"{outside}/victim"

@@ -4,7 +4,7 @@ import socket
 import sys
 import threading
 import time
-from typing import Callable
+from collections.abc import Callable
 
 SERVER = ("n1", 7000)
 test, node = sys.argv[1:]

@@ -12,7 +12,8 @@ import socket
 import sys
 import tempfile
 from asyncio.subprocess import DEVNULL, PIPE, Process
-from typing import AsyncContextManager, AsyncIterator, Iterable
+from collections.abc import AsyncIterator, Iterable
+from typing import AsyncContextManager
 
 SERVERS = pathlib.Path(__file__).resolve().parents[3] / "analysis/program/servers"
 HOSTS = [f"127.{os.getpid() % 250 + 1}.71.{number}" for number in range(1, 5)]
@@ -128,7 +129,7 @@ async def is_not_told(name: str, member: list[str], leads: bytes) -> None:
             is_partitioned = True
             async with running([member + [HOSTS[0]]]) as [second]:
                 assert await next_line(second) == leads
-                with contextlib.suppress(asyncio.TimeoutError):
+                with contextlib.suppress(TimeoutError):
                     raise AssertionError(await next_line(first, 10))
     print(f"{name}: 10 s after the second election, the first leader has not been told")
 

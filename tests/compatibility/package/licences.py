@@ -3,8 +3,6 @@
 The contents are recognised in the bytes themselves, not taken from the build. Prints what each file contains.
 """
 
-from __future__ import annotations
-
 import base64
 import gzip
 import html
@@ -14,8 +12,8 @@ import subprocess
 import sys
 import tarfile
 import zipfile
+from collections.abc import Iterator
 from pathlib import Path
-from typing import Iterator
 
 # The name of a notice, and a text that only this software puts into a binary.
 MARKS = {

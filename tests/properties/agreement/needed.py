@@ -4,8 +4,9 @@
 import re
 import sys
 import tempfile
+from collections.abc import Callable
 from pathlib import Path
-from typing import Any, Callable
+from typing import Any
 
 from clusters import Cluster
 from inquiry import FILE, Inquiry

@@ -1,7 +1,8 @@
 """Checks the data of a timeline, as `conclave logs --json` gives them, against the truth of a drawn incident."""
 
+from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import Any, Iterator
+from typing import Any
 
 from draw import DURATION
 from incident import ALWAYS, CUTS, Fault, Incident, Leadership, Times, between, seconds, union, widen

@@ -3,12 +3,12 @@
 import gzip
 import json
 import re
+from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cache, reduce
 from itertools import combinations
 from operator import and_, or_
 from pathlib import Path
-from typing import Iterable
 
 from draw import DURATION
 

@@ -4,9 +4,10 @@ import copy
 import re
 import sys
 from collections import Counter
+from collections.abc import Callable, Iterator
 from datetime import datetime, timedelta
 from pathlib import Path
-from typing import Any, Callable, Iterator
+from typing import Any
 
 from drawn import judge, tell
 from facts import Facts

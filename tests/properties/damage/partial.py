@@ -10,9 +10,9 @@ import random
 import re
 import sys
 from collections import Counter
+from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Iterator
 
 from excerpts import ExcerptFacts, run, split_logs, with_ids, with_names
 from facts import NEAR, Change

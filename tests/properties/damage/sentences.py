@@ -5,7 +5,7 @@ listed as unchecked. So a new kind of sentence needs a new claim here.
 """
 
 import re
-from typing import Callable
+from collections.abc import Callable
 
 from facts import ENDS_PROCESS, NEAR, RETRY, Facts
 from incident import ALWAYS, CUTS, Times, at_least, between, seconds, spans_of, union, widen

@@ -3,10 +3,11 @@
 import csv
 import math
 import re
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
-from typing import Any, Iterator
+from typing import Any
 
 LOGS = Path(__file__).resolve().parents[2] / "data/logs"
 

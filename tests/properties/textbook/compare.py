@@ -9,7 +9,7 @@ from contextlib import closing
 from pathlib import Path
 from statistics import fmean
 from tempfile import TemporaryDirectory
-from typing import NamedTuple, Optional
+from typing import NamedTuple
 
 from grid import ALGORITHMS, Cell, cells
 from samples import differ
@@ -94,7 +94,7 @@ def judge(value: str, samples: Samples, choices: list[Choice]) -> str:
 def compare(conclave: Path, cell: Cell, choices: list[Choice]) -> list[str]:
     """Returns the verdict of each value, and prints the differences."""
     runs = cell.runs()
-    retest: Optional[dict[str, Samples]] = None
+    retest: dict[str, Samples] | None = None
     verdicts = []
     for value, samples in measure(conclave, cell, range(1, runs + 1)).items():
         verdict = judge(value, samples, choices)

@@ -4,18 +4,17 @@ Derive a class from Node, and pass it to run(). For code that uses asyncio, see 
 All times are seconds.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import random
 import sys
-from typing import Any, Awaitable, Callable, Literal, Mapping, NamedTuple, Optional, Sequence, Tuple
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from typing import Any, Literal, NamedTuple
 
 __all__ = ["Node", "Reply", "Role", "View", "run"]
 
 Role = Literal["follower", "pre_candidate", "candidate", "leader"]
-View = Tuple[Role, Optional[int], Optional[str], Optional[str]]
+View = tuple[Role, int | None, str | None, str | None]
 """The role, the term (None: the code has no terms), the leader that the node follows, and its vote in this term."""
 Reason = Literal["higher_term", "lost_quorum", "lease_expired", "transfer", "stop"]
 Event = Literal["synced", "disconnect", "stop", "end", "campaign", "transfer", "forget_leader", "write"]

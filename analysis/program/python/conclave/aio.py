@@ -3,8 +3,6 @@
 Import this module before that code: it replaces time.time(), time.monotonic() and their kin.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import heapq
@@ -13,8 +11,9 @@ import itertools
 import math
 import time
 from collections import deque
+from collections.abc import Awaitable, Callable, Mapping
 from contextvars import Context
-from typing import Any, Awaitable, Callable, Mapping
+from typing import Any
 
 from . import Node, Operation, Reply
 
