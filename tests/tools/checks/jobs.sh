@@ -3,8 +3,8 @@
 # It checks them against the schemas of these services, and their commands with shellcheck. If actionlint is installed, it runs, too.
 source tests/tools/checks/library
 
-need "shellcheck:the commands of the jobs"
-checker=$(from_pypi check-jsonschema==0.39.0)
+need "shellcheck:the commands of the jobs" "python3:the schemas"
+checker=$(from_pypi check-jsonschema==0.40.0)
 folder=build-jobs
 rm -rf $folder
 mkdir $folder
