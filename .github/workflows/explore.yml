@@ -13,7 +13,7 @@ jobs:
     runs-on: ubuntu-latest
     container:
       image: buildpack-deps:bookworm-scm
-      options: --privileged # the drills and the minimal Debian need namespaces and mounts
+      options: --privileged # the drills need namespaces and mounts
     steps:
       - uses: actions/checkout@v7
       - uses: mamba-org/setup-micromamba@v3

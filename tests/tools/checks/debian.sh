@@ -1,25 +1,22 @@
 #!/usr/bin/env bash
-# debian 12|13 [--all]: follow the README in a minimal Debian
-# It runs the README's first lines. Then, outside the clone, it runs the sweep of three algorithms, its plot, and `fuzz`.
-# --all adds `./bootstrap test --all`. Unless $CONCLAVE_CACHE is empty, the system gets ccache with our objects,
-# and its base is installed only once a month.
+# debian 12|13 [--built]: install the archive into a minimal Debian, and follow the README there
+# The system has no compiler. It runs the README's sweep of three algorithms; with gnuplot and Python, also its plot and `fuzz`.
+# With --built, it takes the archive that is in build/packages. Unless $CONCLAVE_CACHE is empty, the system's base is installed
+# only once a month.
 # This needs root. The system is installed into a temporary root folder, from $CONCLAVE_DEBIAN_MIRROR if that is set.
 source tests/tools/checks/library
-source tests/tools/checks/work_tree
 
 case ${1:-} in
     12) suite=bookworm ;;
     13) suite=trixie ;;
     *) die "name the release of Debian: 12 or 13" ;;
 esac
-all_tests='' cache=$CONCLAVE_CACHE
-case ${*:2} in
-    '') ;;
-    --all) all_tests='./bootstrap test --all' ;;
-    *) die "this check knows only the option --all" ;;
-esac
+[[ $# -eq 1 || ${*:2} = --built ]] || die "this check knows only the option --built"
+cache=$CONCLAVE_CACHE
 [ "$(id -u)" -eq 0 ] || die "only root can install a system into a folder"
-need "debootstrap:a minimal Debian" "debian-archive-keyring:a minimal Debian" "git:the list of files"
+need "debootstrap:a minimal Debian" "debian-archive-keyring:a minimal Debian"
+[ $# -eq 2 ] || ./bootstrap package native --no-playground
+archive=$(compgen -G "build/packages/*-$(uname -m).tar.gz") || die "build/packages has no archive for this machine"
 
 work=$(mktemp -d "${TMPDIR:-/var/tmp}/conclave-debian.XXXXXX")
 trap 'rm -rf --one-file-system "$work"' EXIT
@@ -34,26 +31,17 @@ block_with() { # text, page (default: the README)
         END { printf "%s", commands; exit !is_found }' "$page" || die "$page has no block with \`$1'"
 }
 
-# Prints a command that the page on installing has in a sentence.
-mentioned() {
-    grep -qF "\`$1\`" cmake/README.md || die "cmake/README.md does not mention \`$1'"
-    echo "$1"
-}
-
+# The first script unpacks the archive with the command of the page on installing.
 write_scripts() {
+    grep -o '`mkdir -p ~/.local && tar [^`]*' cmake/README.md | tr -d '`' | sed "s/x86_64/$(uname -m)/" >"$system/install" ||
+        die "cmake/README.md does not say how to install the archive"
     {
-        [ -z "$cache" ] || echo 'apt-get update -q; apt-get install --no-install-recommends ccache'
-        # The README's own commands must install what they need, so pipx comes only before its line.
-        block_with './bootstrap demo' | sed "/^pipx /i $(mentioned 'apt install pipx')"
-        mentioned 'pipx ensurepath'
-        echo "$all_tests"
-    } >"$work/in_clone"
-    {
-        block_with 'sweep four-failures'
+        echo 'if command -v cc; then exit 1; fi'
+        block_with 'sweep four-failures' | sed '/^conclave plot/i apt-get update -q; apt-get install --no-install-recommends gnuplot-nox python3'
         echo "grep -q '<svg' four-failures.svg"
         block_with 'plain_raft.py' analysis/manual/fuzz.md | sed '/^conclave fuzz/s/$/ || [ $? = 1 ]/'
         echo 'test -s my_plain_raft-bug.yaml'
-    } >"$work/elsewhere"
+    } >"$system/use"
 }
 
 install_base() {
@@ -77,30 +65,19 @@ configure_base() {
     cp --remove-destination /etc/resolv.conf "$system/etc"
     apt-config dump Acquire::Check-Valid-Until Acquire::Check-Date >"$system/etc/apt/apt.conf.d/check"
     echo 'APT::Get::Assume-Yes "true";' >>"$system/etc/apt/apt.conf.d/check"
-    if [ -n "${PIP_CERT:-}" ]; then
-        cp "$PIP_CERT" "$system/etc/pip.pem"
-        printf '[global]\ncert = /etc/pip.pem\n' >"$system/etc/pip.conf"
-    fi
 }
 
-write_scripts
 install_base "$1"
 configure_base
-git archive --prefix=conclave/ "$(work_tree)" | tar -x -C "$system/root"
-cp "$work/in_clone" "$work/elsewhere" "$system"
+write_scripts
 mkdir "$system/root/mine"
+cp "$archive" "$system/root"
 
-# The mounts and all processes end with their namespaces. Each script gets a new login, as `pipx ensurepath` asks.
-unshare --mount --pid --fork --kill-child bash -es "$system" "$cache" <<'END'
+# The mounts and all processes end with their namespaces.
+unshare --mount --pid --fork --kill-child bash -es "$system" <<'END'
 mount -t proc proc "$1/proc"
 mount -t devpts devpts "$1/dev/pts"
-if [ -n "$2" ]; then
-    mkdir -p "$2/ccache" "$1/root/.cache/conclave/ccache"
-    mount --bind "$2/ccache" "$1/root/.cache/conclave/ccache"
-fi
-login=(chroot "$1" env -i HOME=/root SHELL=/bin/bash DEBIAN_FRONTEND=noninteractive PATH=/usr/sbin:/usr/bin bash -lc)
-"${login[@]}" 'cd ~/conclave && bash -ex /in_clone' </dev/null
-rm -rf "$1/root/conclave" # what pipx has installed must not need it
-"${login[@]}" 'cd ~/mine && bash -ex /elsewhere' </dev/null
+chroot "$1" env -i HOME=/root DEBIAN_FRONTEND=noninteractive PATH=/root/.local/bin:/usr/sbin:/usr/bin \
+    bash -ec 'cd && bash -ex /install && cd mine && bash -ex /use' </dev/null
 END
-say "the README's lines work in a minimal Debian $1"
+say "the archive works in a minimal Debian $1"

@@ -6,7 +6,6 @@ source tests/tools/checks/parts
 
 #    name        cap  command
 part ci         1500 '.ci/run' # first, because it installs the tools
-part debian-13   850 './bootstrap debian 13'
 part warnings    200 './bootstrap warnings'
 part tests       900 './bootstrap build && ./bootstrap test -L release'
 part sanitizers  590 './bootstrap sanitizers --rest'
@@ -24,6 +23,7 @@ part mutants     300 './bootstrap mutants --sample'
 part demo-speed   40 './bootstrap instructions --demo'
 part jobs         15 './bootstrap jobs'
 part wheels      680 './bootstrap wheels'
-beside=(debian-13 warnings) # they build in folders of their own
+part debian-13    60 './bootstrap debian 13 --built' # the archive of `wheels`
+beside=(warnings) # it builds in a folder of its own
 choose_parts "$@"
 run_parts
