@@ -3,14 +3,14 @@
 client_go=(--program "$(realpath "$2")")
 source "$(dirname "$0")/../../cli/program/library"
 meets() { # VARIANT EXPECTATIONS OPTION…
-    ends_with 0 run real/faults-client-go --variant "$1" --set "expect=[safety_violations == 0, $2]" "${client_go[@]}" "${@:3}"
+    ends_with 0 run real/faults-client-go --variant "$1" --set "expect=[$2]" "${client_go[@]}" "${@:3}"
 }
 
 # ---- client-go waits for the lease, has two leaders after a pause, and can give the lease back ----
-meets crash 'elections == 1, downtime.max > 12s, downtime.max < 25s'
-meets cut 'elections == 1, leader_overlap_time == 0s'
-meets pause 'leader_overlap_time > 9s, leader_overlap_time < 11s'
-meets crash 'elections == 1, downtime.max < 5s' \
+meets crash 'safety_violations == 0, elections == 1, downtime.max > 12s, downtime.max < 25s'
+meets cut 'safety_violations == 0, elections == 1, leader_overlap_time == 0s'
+meets pause 'safety_violations == 1, leader_overlap_time > 9s, leader_overlap_time < 11s' && says 'excuses a violation'
+meets crash 'safety_violations == 0, elections == 1, downtime.max < 5s' \
     --set 'faults=[{at: 10s, stop: leader}]' --set real_client_go.release_on_cancel=true
 
 # ---- After a lost answer, it has two leaders as often and as long as our model ----
