@@ -5,7 +5,7 @@ import signal
 import sys
 import time
 
-import redis  # type: ignore[import]
+import redis
 
 stops: list[int] = []
 signal.signal(signal.SIGTERM, lambda number, _: stops.append(number))

@@ -37,14 +37,18 @@ class _Loop(asyncio.AbstractEventLoop):
     def time(self) -> float:
         return self.node.now
 
-    def call_soon(self, callback: Any, *args: Any, context: Context | None = None) -> asyncio.Handle:
+    def call_soon[*Args](self, callback: Callable[[*Args], object], *args: *Args, context: Context | None = None) -> asyncio.Handle:
         self.ready.append(asyncio.Handle(callback, args, self, context))
         return self.ready[-1]
 
-    def call_later(self, delay: float, callback: Any, *args: Any, context: Context | None = None) -> asyncio.TimerHandle:
+    def call_later[*Args](
+        self, delay: float, callback: Callable[[*Args], object], *args: *Args, context: Context | None = None
+    ) -> asyncio.TimerHandle:
         return self.call_at(self.time() + delay, callback, *args, context=context)
 
-    def call_at(self, when: float, callback: Any, *args: Any, context: Context | None = None) -> asyncio.TimerHandle:
+    def call_at[*Args](
+        self, when: float, callback: Callable[[*Args], object], *args: *Args, context: Context | None = None
+    ) -> asyncio.TimerHandle:
         handle = asyncio.TimerHandle(when, callback, args, self, context)
         if when < 4e9:  # later than any run
             # Never early: code that sleeps for the rest of its time would spin.
