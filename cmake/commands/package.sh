@@ -79,7 +79,8 @@ if is_asked aarch64; then
         && download_libfyaml; } || leave_out aarch64
 fi
 rm -f build-playground/playground.html # a page from other sources would play other runs
-if $playground && ! ./bootstrap playground; then
+# The playground's tools are looked for here, where they go into the user's cache.
+if $playground && ! { want "${playground_packages[@]}" "${page_packages[@]}" && ./bootstrap playground; }; then
     say "The packages lack the page that \`conclave playground' fills in. To get it, install what is missing above," \
         "then repeat \`./bootstrap package'."
 fi
