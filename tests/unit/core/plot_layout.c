@@ -174,9 +174,11 @@ Test(plot_layout, every_metric_has_a_caption_without_an_identifier)
     for (uint32_t i = 0; i < metric_count(); i++) {
         const struct phrase caption = caption_metric(&metric_infos[i]);
         cr_expect_null(strpbrk(caption.text, "._"), "%s", caption.text);
-        for (uint32_t k = 0; k < i; k++)
-            cr_expect_str_neq(caption.text, caption_metric(&metric_infos[k]).text);
+        for (uint32_t k = 0; k < i; k++) {
+            const struct phrase earlier = caption_metric(&metric_infos[k]);
+            cr_expect_str_neq(caption.text, earlier.text);
+        }
     }
-    cr_expect_str_eq(caption_metric(&metric_infos[metric_find("downtime.mean", 13)]).text,
-                     "Mean outage");
+    const struct phrase mean = caption_metric(&metric_infos[metric_find("downtime.mean", 13)]);
+    cr_expect_str_eq(mean.text, "Mean outage");
 }

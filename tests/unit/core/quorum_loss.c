@@ -10,7 +10,8 @@ static void expect_reason(const char *scenario, const char *reason)
     struct failure failure = {0};
     struct quorum_loss s;
     cr_assert(quorum_loss_find(&f.record, 5 * SECOND, &s, &failure));
-    cr_expect_str_eq(s.nodes == NULL ? "" : quorum_loss_reason(&s).text, reason, "%s", scenario);
+    const struct phrase found = s.nodes == NULL ? (struct phrase){} : quorum_loss_reason(&s);
+    cr_expect_str_eq(found.text, reason, "%s", scenario);
     finished_close(&f);
 }
 
