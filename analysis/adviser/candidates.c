@@ -284,7 +284,7 @@ static unsigned compute_adjustments(struct advice_table *t,
 static struct candidate *candidate_of(struct advice_table *t,
                                       const struct adjustment *const *listed, unsigned listed_count)
 {
-    const struct adjustment *adjustments[ADJUSTMENTS_MAX];
+    const struct adjustment *adjustments[ADJUSTMENTS_MAX] = {};
     struct fix_changes changes = {0};
     if (listed_count > ADJUSTMENTS_MAX)
         return t->present;

@@ -56,7 +56,7 @@ static enum exit_status unknown_kind(const char *name)
                             "unknown plot kind `%s`; use --kind distribution --style %s, or see "
                             "`conclave list plots`",
                             name, name);
-    const char *names[32];
+    const char *names[32] = {};
     unsigned count = 0;
     while (count < 32 && plot_kinds[count] != NULL) {
         names[count] = plot_kinds[count]->name;

@@ -139,7 +139,7 @@ struct chart_axis axis_to_scale(const struct axis *axis, struct chart *chart, en
 static const char *no_such_key(const struct plot_runs *runs, const char *wanted,
                                struct failure *failure)
 {
-    const char *names[64];
+    const char *names[64] = {};
     unsigned count = 0;
     for (unsigned i = 0; i < runs->key_count && count < 64; i++)
         names[count++] = runs->keys[i].key;

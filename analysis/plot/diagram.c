@@ -126,6 +126,7 @@ static void draw_role(const struct drawing *d, const struct timeline_state *s, s
 static void draw_band(const struct drawing *d, const struct timeline_state *s, sim_ns until)
 {
     const struct run_result *r = &d->run->result;
+    /* cppcheck-suppress ctunullpointer ; draw_bands() gets NULL only with a count of 0 */
     sim_ns from = s->at < d->t->from ? d->t->from : s->at;
     for (uint32_t i = 0; !s->paused && i < r->work_period_count; i++) {
         const struct work_row *row = &r->work_periods[i];

@@ -158,7 +158,7 @@ static bool find_corner(const struct chart_panel *p, const struct panel_box *box
 static double write_tags(const struct sheet *s, const struct chart_panel *p,
                          const struct panel_box *box)
 {
-    struct spot taken[TAGS_MAX];
+    struct spot taken[TAGS_MAX] = {};
     const double top = box->y + box->top, left = box->x + box->left, end = left + inner_width(box);
     double above = 0;
     for (unsigned i = 0, count = 0; i < p->tag_count && count < TAGS_MAX; i++) {

@@ -333,7 +333,7 @@ static void drop_different_targets(const struct strips *s)
 
 void strips_add_faults(struct strips *s, struct spans faults)
 {
-    struct fault_group groups[FAULT_NAMES_MAX];
+    struct fault_group groups[FAULT_NAMES_MAX] = {};
     unsigned count = FAULT_NAMES_MAX + 1;
     if (s->count == 0)
         drop_different_targets(s);

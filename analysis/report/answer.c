@@ -163,7 +163,7 @@ static void choose_variants(struct report *r, const struct verdict *v)
         return;
     const uint32_t *sorted = variants_by_merit(r, v);
     bool *chosen = arena_array(&r->arena, count, sizeof *chosen);
-    uint32_t best[REPORT_VARIANTS_MAX - 2], taken = 0;
+    uint32_t best[REPORT_VARIANTS_MAX - 2] = {}, taken = 0;
     for (uint32_t round = 1; round <= ROWS_PER_ALGORITHM + 1; round++)
         for (uint32_t i = 0; i < count && taken < sizeof best / sizeof *best; i++) {
             const uint32_t variant = sorted[i];

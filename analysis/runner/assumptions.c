@@ -98,13 +98,14 @@ static struct guess_rule rule_of(const struct finder *f, const struct guess *gue
     const struct setting *setting = guess->setting;
     const bool is_time = setting != NULL && setting->value.kind == FORMULA_TIME;
     const struct yaml *unit = is_time ? yaml_find(setting->spec, "unit", NULL) : NULL;
-    const bool lacks_unit
-        = unit != NULL && strspn(guess->value->text, "-0123456789.") == guess->value->length;
-    return (struct guess_rule){
-        .covers = is_time ? COVERS_TIMEOUTS : EVERY_ANSWER,
-        .before = arena_format(f->arena, setting != NULL ? "%s " : "`%s` is ",
-                               setting != NULL ? setting->name : guess->key),
-        .after = lacks_unit ? arena_format(f->arena, " %s", unit->text) : ""};
+    const char *after = "";
+    if (unit != NULL && strspn(guess->value->text, "-0123456789.") == guess->value->length)
+        after = arena_format(f->arena, " %s", unit->text); /* the value lacks its unit */
+    return (struct guess_rule){.covers = is_time ? COVERS_TIMEOUTS : EVERY_ANSWER,
+                               .before
+                               = arena_format(f->arena, setting != NULL ? "%s " : "`%s` is ",
+                                              setting != NULL ? setting->name : guess->key),
+                               .after = after};
 }
 
 /* The texts come from the scenario, so they can have control characters. */

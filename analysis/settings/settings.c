@@ -183,21 +183,22 @@ bool tune_setting_read(struct tune_setting *setting, const struct scenario *scen
     return false;
 }
 
-bool tune_setting_read_size(const struct tune_setting *t, const char *text, size_t length,
-                            int64_t *end, const char **why)
+bool tune_setting_read_size(const struct tune_setting *setting, const char *text, size_t length,
+                            int64_t *size, const char **why)
 {
     uint64_t count;
-    if (t->is_size)
-        return read_size(text, length, end, why);
-    if (t->kind != TUNE_UNITS || (t->unit > 1 && !read_count(text, length, &count, why)))
-        return read_duration(text, length, end, why);
+    if (setting->is_size)
+        return read_size(text, length, size, why);
+    if (setting->kind != TUNE_UNITS
+        || (setting->unit > 1 && !read_count(text, length, &count, why)))
+        return read_duration(text, length, size, why);
     if (!read_count(text, length, &count, why))
         return false;
-    if (count > (uint64_t) (INT64_MAX / t->unit)) {
+    if (count > (uint64_t) (INT64_MAX / setting->unit)) {
         *why = "is too large";
         return false;
     }
-    *end = (int64_t) count * t->unit;
+    *size = (int64_t) count * setting->unit;
     return true;
 }
 

@@ -39,7 +39,7 @@ struct contenders {
 
 /* False with *failure. Call contenders_free() in any case. */
 bool contenders_read(struct database *database, const struct run_groups *groups,
-                     struct contenders *contenders, struct failure *failure);
+                     struct contenders *into, struct failure *failure);
 void contenders_free(struct contenders *contenders);
 
 /* A sentence that says why the stored text of the group does not count; or NULL. With a doubt, its

@@ -57,7 +57,7 @@ const char *telling_names(const struct telling *t, struct name_list names)
 {
     if (names.count > NAMED_MAX)
         return TEXT("%zu variants", names.count);
-    const char *items[NAMED_MAX];
+    const char *items[NAMED_MAX] = {};
     for (size_t i = 0; i < names.count; i++) { /* a name's "and" or comma is not the list's */
         const char *name = names.all[i];
         const bool is_compound = strstr(name, " and ") != NULL || strstr(name, ", ") != NULL;

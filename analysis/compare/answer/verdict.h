@@ -106,7 +106,7 @@ bool verdict_read(struct database *database, const struct run_groups *groups,
 
 /* The same for contenders that are already read. */
 bool verdict_judge(struct database *database, const struct run_groups *groups,
-                   const struct contenders *contenders, const struct verdict_question *question,
+                   const struct contenders *all, const struct verdict_question *question,
                    struct arena *arena, struct verdict *verdict, struct failure *failure);
 
 /* For each group, whether it would have a star if this table's metric decided. */

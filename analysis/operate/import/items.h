@@ -50,6 +50,7 @@ struct import_file {
 
 /* The lists that start a container. */
 enum start_list : unsigned {
+    START_NONE = 0,
     START_PROGRAM = 1,  /* `command` of Kubernetes, `entrypoint` of Compose */
     START_ARGUMENTS = 2 /* `args` of Kubernetes, `command` of Compose */
 };
@@ -69,7 +70,7 @@ struct item {
     bool fallback;                /* the value is the default in `${NAME:-default}` */
     const struct item *variable;  /* the last one that was filled into the value; or NULL */
     const char *written;          /* the value before variables were filled in; or NULL */
-    enum start_list list;         /* the list that has it; or 0 */
+    enum start_list list;         /* the list that has it */
     const char *list_path;        /* of a flag in a list of YAML or JSON; otherwise NULL */
     const struct process *starts; /* the container of that list */
 };

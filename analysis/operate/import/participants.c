@@ -253,7 +253,7 @@ static void keep_unless_replaced(struct cluster *c, const struct profile *profil
     const struct item *rival = process_item(other, item->path);
     /* Later flags can turn the election off. replaced.c handles those of lists. */
     const bool is_loose_flag
-        = item->kind == ITEM_FLAG && item->list == 0 && item->list_path == NULL;
+        = item->kind == ITEM_FLAG && item->list == START_NONE && item->list_path == NULL;
     if (rival == NULL && is_loose_flag && profile_lists(profile, "on_if", item))
         rival = any_flag(other);
     if (rival != NULL && rival->file->argument > item->file->argument)

@@ -19,6 +19,6 @@ enum exit_status survive_scenario(const struct survive_request *request);
 /* Whether surveys can be made of these variants. False: *failure says why, and names `command`. */
 bool surveys_fit(const struct plan *plan, const char *command, struct failure *failure);
 /* Sets the survey's verdict, after all trials. False: *failure says why. */
-bool survey_judge(struct survey *survey, struct failure *failure);
+bool survey_judge(struct survey *v, struct failure *failure);
 
 #endif

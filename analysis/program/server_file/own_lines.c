@@ -10,7 +10,7 @@
 
 void own_lines_add(struct own_lines *o, node_id node, struct span line)
 {
-    char shape[LENGTH_MAX];
+    char shape[LENGTH_MAX] = {};
     size_t length = 0;
     if (line.length == 0)
         return;

@@ -35,7 +35,7 @@ static bool same_numbers(const struct yaml *a, const struct yaml *b)
     static bool (*const readers[])(const char *, size_t, uint64_t *, const char **)
         = {read_count, read_rate};
     for (size_t i = 0; i < sizeof readers / sizeof *readers; i++) {
-        uint64_t x, y;
+        uint64_t x = 0, y = 0;
         const char *why;
         if (readers[i](a->text, a->length, &x, &why) && readers[i](b->text, b->length, &y, &why))
             return x == y;

@@ -29,8 +29,8 @@ struct translation {
     sim_ns restarts_after;        /* a killed member starts again after this time; 0: never */
 };
 
-/* Finds a setting for a formula; `translation` is a struct translation. */
-bool find_setting(void *translation, const char *name, size_t length, struct formula_value *value);
+/* Finds a setting for a formula; `context` is a struct translation. */
+bool find_setting(void *context, const char *name, size_t length, struct formula_value *value);
 
 /* Finds a setting by its name, or by another name that the system has for it, such as that of the
  * environment variable. NULL: there is none. */

@@ -14,9 +14,9 @@ static void *grown(void *list, size_t count, size_t *capacity, size_t size)
     if (count < *capacity)
         return list;
     *capacity = *capacity == 0 ? 64 : *capacity * 2;
-    list = realloc(list, *capacity * size);
-    rig_demand(list != NULL, "out of memory");
-    return list;
+    void *larger = realloc(list, *capacity * size);
+    rig_demand(larger != NULL, "out of memory");
+    return larger;
 }
 
 /* The size depends on the options, and this uses the node's own options. */

@@ -97,6 +97,8 @@ static struct counts_option counts(const struct field *field, const char *text)
     if (*text != '[')
         refuse(field, text);
     uint32_t *values = calloc(strlen(text), sizeof *values);
+    if (values == NULL)
+        abort();
     for (const char *at = text + 1; *at != '\0' && *at != ']';) {
         char *end;
         values[c.count++] = (uint32_t) strtoul(at, &end, 10);

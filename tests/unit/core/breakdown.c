@@ -176,6 +176,7 @@ Test(breakdown, all_elections_have_the_same_causes_as_in_a_sweep)
     watch(&w, RAFT "network: {loss: 5%}\nchaos: {faults: 20}\n", 9);
     uint32_t count = w.record.result.election_count;
     struct reason *reasons = calloc(count, sizeof *reasons);
+    cr_assert_not_null(reasons);
     cr_assert(reasons_find(&w.record, reasons, &failure));
     cr_assert_gt(count, 3);
     for (uint32_t i = 0; i < count; i++) {

@@ -21,7 +21,8 @@ static char *copy_of(const char *from, const char *folder)
     char buffer[4096];
     size_t size;
     FILE *in = fopen(from, "rb"), *out = fopen(to, "wb");
-    cr_assert(in != NULL && out != NULL, "%s", from);
+    cr_assert_not_null(in, "%s", from);
+    cr_assert_not_null(out, "%s", to);
     while ((size = fread(buffer, 1, sizeof buffer, in)) > 0)
         cr_assert_eq(fwrite(buffer, 1, size, out), size);
     (void) fclose(in);

@@ -21,7 +21,8 @@ static struct imported import_wrapped(const char *path, struct wrapping w)
     char line[1024], *text = NULL;
     size_t size = 0;
     FILE *in = fopen(path, "r"), *out = open_memstream(&text, &size);
-    cr_assert(in != NULL && out != NULL);
+    cr_assert_not_null(in);
+    cr_assert_not_null(out);
     fprintf(out, "%s%s", w.above, w.line_end);
     while (fgets(line, sizeof line, in) != NULL)
         fprintf(out, "%s%.*s%s", w.before_line, (int) strcspn(line, "\n"), line, w.line_end);

@@ -198,7 +198,7 @@ Test(typed, a_file_in_utf_16_is_refused_with_the_cause)
     static const char text[] = "scenario: '\xFF'\n" RAFT; /* the byte becomes U+20AC */
     for (int big = 0; big < 2; big++)
         for (int mark = 0; mark < 2; mark++) {
-            char wide[2 * sizeof text + 2];
+            char wide[2 * sizeof text + 2] = {};
             size_t length = 0;
             for (size_t i = mark ? 0 : 1; i < sizeof text; i++) {
                 int c = i == 0 ? 0xFEFF : text[i - 1] == '\xFF' ? 0x20AC : text[i - 1];

@@ -87,7 +87,7 @@ const struct record_key *record_key_spelled(const char *spelled, size_t length)
 
 const struct record_key *record_key(struct span name)
 {
-    char spelled[RECORD_NAME_MAX];
+    char spelled[RECORD_NAME_MAX] = {};
     return record_key_spelled(spelled, record_spell(spelled, 0, name));
 }
 
