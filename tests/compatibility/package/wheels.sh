@@ -53,7 +53,7 @@ for wheel in "$work"/*.whl; do
     [[ $wheel == *-py3-none-manylinux_2_34_* ]] || fail "this wheel is not for glibc 2.34: $wheel"
 done
 
-as_user /usr/bin/python3 -m venv venv # as Debian's pipx does
+as_user "$python" -m venv venv
 wheel=$(echo "$work"/*_x86_64.whl)
 installs "$wheel" venv/bin/pip install "$wheel"
 installed_at=$(echo "$PWD"/venv/lib/*/site-packages/conclave_sim)
@@ -61,6 +61,11 @@ works "$installed_at" venv/bin/conclave
 runs_a_server venv/bin/conclave
 as_user venv/bin/pip uninstall --yes conclave-sim
 [[ ! -e $installed_at && ! -e venv/bin/conclave ]] || fail "pip leaves files behind"
+
+as_user /usr/bin/python3 -m venv debian # as Debian's pipx does
+installs "$wheel" debian/bin/pip install "$wheel"
+as_user debian/bin/conclave run quickstart --quiet
+echo "    a run with Debian's Python"
 
 archive=$(echo "$work"/*-x86_64.tar.gz)
 as_user mkdir local
