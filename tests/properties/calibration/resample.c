@@ -64,8 +64,10 @@ static void grow(struct draw *d, size_t runs, double z)
 {
     while (d->runs < runs)
         add_run(d, random_run());
-    const struct measurement_request request
-        = {{d->all, d->count}, .share = pool.share, .unseen = {1, false, true}, .z = z};
+    const struct measurement_request request = {{d->all, d->count},
+                                                .share = pool.share,
+                                                .unseen = {.after_zeros = 1, .is_sum = true},
+                                                .z = z};
     measurement_free(&d->measurement);
     measurement_make(&d->measurement, &request);
 }
