@@ -139,6 +139,26 @@ Test(connections, a_message_does_not_wait_for_a_lost_test_of_an_idle_connection)
     cr_expect_eq(next_delivery_ms(2000), 2001);
 }
 
+/* Fewer than one in a million latencies exceed half the keep-alive, so the link counts as plain. */
+Test(connections, a_rare_latency_beyond_the_keep_alive_is_retransmitted_on_a_plain_link_too)
+{
+    uint64_t hashes[2];
+    for (uint64_t duplicate = 0; duplicate < 2; duplicate++) {
+        tcp_init(2);
+        t.scenario.seed = 192671; /* one ping of n1 draws over a second */
+        t.scenario.keep_alive = SECOND;
+        t.scenario.network.latency
+            = (struct distribution){DISTRIBUTION_PARETO, .a = 1, .b = (INT64_C(7) << 32) / 10};
+        t.scenario.network.duplicate
+            = duplicate; /* leaves the fast path, but does not affect TCP */
+        toy_run(&t);
+        hashes[duplicate] = t.result->trace_hash;
+        cr_expect_not_null(toy_find(&t, RECORD_RETRANSMITTED, 0, 0));
+        toy_close(&t);
+    }
+    cr_expect_eq(hashes[0], hashes[1]);
+}
+
 Test(connections, a_process_may_die_while_it_waits_for_the_answer_to_a_repetition)
 {
     tcp_init(2);
