@@ -70,7 +70,12 @@ static sim_ns draw_sync(struct world *w, struct node *n, struct node_disk *d, bo
     } else if (d->done_at <= w->now) {
         d->fault = 0; /* no write of a slower time is left */
     }
-    return takes;
+    if (w->sampler == NULL)
+        return takes;
+    struct sampled_draw draw
+        = {DRAW_SYNC, n->id, n->id, d->sync, .thousandths = slow, .length = takes};
+    w->sampler->on_draw(w->sampler->context, &draw);
+    return draw.length;
 }
 
 void disk_persist(struct world *w, struct node *n, const void *durable)

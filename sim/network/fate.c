@@ -1,5 +1,7 @@
 #include "sim/network/fate.h"
 
+#include "sim/network/sampled_packet.h"
+
 static struct packet lost_in_cut(const struct world *w, node_id from, node_id to)
 {
     const bool needs_fault = w->connections != NULL || world_is_observed(w, RECORD_LOST)
@@ -17,10 +19,13 @@ uint64_t fate_burst_rate(struct world *w, node_id from, node_id to, struct rng *
     return *is_bad ? burst->loss_bad : burst->loss_good;
 }
 
-struct packet network_packet(struct world *w, struct node *n, node_id to, struct rng *stream)
+struct packet network_packet(struct world *w, struct node *n, node_id to, enum draw_purpose purpose,
+                             struct rng *stream)
 {
     if (!world_connected(w, n->id, to))
         return lost_in_cut(w, n->id, to);
+    if (w->samples_packets)
+        return sampled_packet_draw(w, n->id, to, purpose, stream);
     return fate_draw(w, link_table_at(w, n->id, to), n->id, to, stream);
 }
 
@@ -36,7 +41,10 @@ void fate_decide(struct world *w, struct node *n, node_id to, unsigned kind, str
         return;
     const struct hold hold = holds_on_message(w, n->id, to, kind);
     fate->stream = hold.queue == NULL ? network_luck(w, n, to) : network_luck_of_held(w, n, to);
-    fate->packet = fate_draw(w, link_table_at(w, n->id, to), n->id, to, &fate->stream);
+    if (w->samples_packets)
+        fate->packet = sampled_packet_draw(w, n->id, to, DRAW_MESSAGE, &fate->stream);
+    else
+        fate->packet = fate_draw(w, link_table_at(w, n->id, to), n->id, to, &fate->stream);
     if (!fate->packet.lost)
         fate->hold = hold;
 }

@@ -109,7 +109,8 @@ bool link_table_create(struct world *w)
     return true;
 }
 
-/* A latency beyond distribution_upper() is too rare to be worth a check of every packet. */
+/* A latency beyond distribution_upper() is too rare for the slower path. connections_carry() checks
+ * such a packet. */
 static bool may_lose_answers(const struct world *w, const struct link_conditions *link)
 {
     return fate_loses_all(link) || distribution_upper(&link->latency) > w->scenario->keep_alive / 2;
@@ -147,7 +148,7 @@ void link_table_reset(struct world *w)
     w->ended_condition_count = 0;
     for (unsigned which = 0; which < CONDITION_COUNT; which++)
         w->conditions[which].count = 0;
-    w->has_plain_links = has_plain_links(w);
+    w->has_plain_links = !w->samples_packets && has_plain_links(w);
     network_faults_changed(w);
     silence_reset(w);
 }

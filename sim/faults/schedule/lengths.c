@@ -10,6 +10,8 @@ bool lengths_is_endless(const struct scenario *scenario, const struct fault_spec
 sim_ns lengths_draw(const struct world *w, uint32_t spec, const struct fault_spec *s,
                     struct rng *stream)
 {
+    if (w->given_length > 0)
+        return w->given_length;
     const struct hiccup_source *h = scenario_hiccup(w->scenario, spec);
     if (h != NULL && h->recording != NULL)
         return h->recording->stalls[(w->occurrences[spec] - 1) % h->recording->count].length;
