@@ -79,8 +79,8 @@ static const char *passing_rate(struct advice_table *t)
 {
     if (!candidate_has_rate(t->present) || !candidate_has_ruling(t, t->present, RATE_PASSES))
         return "";
-    if (rate_count(&t->present->pace.rate) == 0)
-        return "no false failover was seen. ";
+    if (!rate_has_hits(&t->present->pace.rate))
+        return "no false failover was found. ";
     return arena_format(&t->arena, "%s. ", rates_words(t, t->present));
 }
 
@@ -221,7 +221,7 @@ static const char *rate_of_longest(struct advice_table *t, uint64_t unmet)
     if (!rates_are_among(t, unmet) || longest == t->present || !candidate_fails_rate(t, longest))
         return rate_of_shorter(t);
     return arena_format(&t->arena, "; %s still has %s", candidate_name(t, longest),
-                        rate_words(&longest->pace.rate).text);
+                        rate_words(&longest->pace.rate, t->bench.limit).text);
 }
 
 static const char *lack_of_fix(struct advice_table *t)
@@ -472,16 +472,12 @@ static void add_note(struct advice_lines *lines, struct advice_table *t, const c
 static void add_rate_notes(struct advice_lines *lines, struct advice_table *t)
 {
     const struct rate *rate = &t->choice->pace.rate;
-    const bool has_shorter = lines->shorter != NULL && candidate_fails_rate(t, lines->shorter);
-    const struct candidate *failing = has_shorter ? lines->shorter : t->present;
     if (t->verdict != ADVICE_NO_FIX && candidate_has_ruling(t, t->choice, RATE_PASSES)) {
         add_note(lines, t, rate_doubt(&t->arena, rate, t->bench.limit));
         add_note(lines, t, rate_span(&t->arena, rate));
         if (t->verdict != ADVICE_CANNOT_TELL && candidate_contradicts_rate(t->choice))
             advice_add_line(lines, "Also", rates_omission_words(t, t->choice));
     }
-    if (has_shorter || rates_are_among(t, findings_distinct(t)))
-        add_note(lines, t, rate_daily_note(&t->arena, &failing->pace.rate));
 }
 
 void advice_add_caveats(struct advice_lines *lines, struct advice_table *t)

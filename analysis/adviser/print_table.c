@@ -173,7 +173,7 @@ static void add_rates(const struct shown *s)
         return;
     grid_add(s->grid, "%s", symptom_words(t, COLUMN_RATE, SYMPTOM_FALSE_FAILOVERS));
     for (unsigned i = 0; i < s->count; i++)
-        grid_add(s->grid, "%s", rate_cell(&s->candidates[i]->pace.rate).text);
+        grid_add(s->grid, "%s", rate_cell(&s->candidates[i]->pace.rate, t->bench.limit).text);
 }
 
 /* Each symptom that was asked about appears once. The worst one also shows its margin. */

@@ -33,16 +33,17 @@ static bool estimate(const struct cell_job *job, struct rate_test test)
 {
     struct bench *bench = job->bench;
     struct rate *rate = &job->pace->rate;
-    const uint64_t before = rate_events(rate);
+    const uint64_t before = rate->events;
     struct scenario *s = cell_scenario(job, &(struct fix_changes){0});
     const bool needs_runs = s != NULL && (bench->limit.is_objective || !scenario_is_calm(s));
-    const bool good
-        = !needs_runs
-          || rate_estimate(rate, s, test, (struct rate_work){bench->jobs, .is_quiet = true},
-                           job->failure);
+    const bool good = !needs_runs
+                      || rate_estimate(rate, s, test,
+                                       (struct rate_work){bench->jobs, .is_quiet = true,
+                                                          .is_altered = job->alter != NULL},
+                                       job->failure);
     scenario_free(s);
-    bench->rate_events += rate_events(rate) - before;
-    bench->budget->spent += rate_events(rate) - before;
+    bench->rate_events += rate->events - before;
+    bench->budget->spent += rate->events - before;
     return good;
 }
 
@@ -84,9 +85,9 @@ bool rates_measure(const struct cell_job *job, const struct column *)
     const bool is_too_high = ruling == RATE_TOO_HIGH || rate_is_clearly_too_high(rate, limit);
     /* If an objective's limit lies within the interval, a longer timeout can still be proven. */
     const bool is_open
-        = ruling == RATE_TOO_LITTLE_COVERED && limit.is_objective && rate_count(rate) > 0;
+        = ruling == RATE_TOO_LITTLE_COVERED && limit.is_objective && rate_has_hits(rate);
     job->cell->counts[SYMPTOM_FALSE_FAILOVERS]
-        = (struct count){1, is_too_high, is_too_high, rate_per_day(rate).value, is_open};
+        = (struct count){1, is_too_high, is_too_high, rate->per_day.value, is_open};
     return true;
 }
 
@@ -136,8 +137,7 @@ bool candidate_contradicts_rate(const struct candidate *candidate)
     const struct cell *cell = candidate_cell(candidate, COLUMN_WRITTEN);
     const uint64_t count = (uint64_t) round(cell->unasked.amount * (double) cell->unasked.runs);
     return count > 0
-           && rate_is_contradicted(&candidate->pace.rate, count, cell->unasked.runs,
-                                   cell->seconds / DAY_SECONDS);
+           && rate_is_contradicted(&candidate->pace.rate, count, cell->seconds / DAY_SECONDS);
 }
 
 bool candidate_shortens_timeout(const struct advice_table *t, const struct candidate *candidate)
@@ -237,16 +237,17 @@ bool rates_find_shortest(struct advice_table *t, struct candidate **shortest,
 const char *rates_words(struct advice_table *t, const struct candidate *candidate)
 {
     return arena_format(&t->arena, "%s; the limit is %s",
-                        rate_words_with_noun(&candidate->pace.rate).text,
+                        rate_words_with_noun(&candidate->pace.rate, t->bench.limit).text,
                         rate_limit_words(t->bench.limit).text);
 }
 
 const char *rates_omission_words(struct advice_table *t, const struct candidate *candidate)
 {
     const struct count own = candidate_cell(candidate, COLUMN_WRITTEN)->unasked;
-    return arena_format(&t->arena, "%s%s of %s had " RATE_OMITS_FAULTS "; ask `conclave why`",
+    return arena_format(&t->arena, "%s%s of %s had %s; ask `conclave why`",
                         candidate != t->present ? "with the change, " : "",
-                        phrase_count(own.failing).text, phrase_counted(own.runs, "run").text);
+                        phrase_count(own.failing).text, phrase_counted(own.runs, "run").text,
+                        rate_omission_words(&t->arena, &candidate->pace.rate));
 }
 
 const char *rates_doubt_words(struct advice_table *t)

@@ -191,25 +191,15 @@ static bool is_default_goal(unsigned symptom)
     return symptom == SYMPTOM_LONG_OUTAGE || symptom == SYMPTOM_CHANGES || symptom == SYMPTOM_STORE;
 }
 
-/* Whether most of these false failovers follow a fault that happens once, as a user may write it in
- * order to see a failover. */
-static bool is_of_single_faults(const struct candidate *candidate, unsigned column,
-                                unsigned symptom)
-{
-    return column == COLUMN_RATE ? rate_is_of_daily_faults(&candidate->pace.rate)
-                                 : symptom == SYMPTOM_SINGLE_STALL;
-}
-
 /* Aim: the user decides. A goal that fails, or one on the same subject, says which outages and
  * elections matter. But only an objective on their rate replaces the limit of everyday false
  * failovers. */
-static bool is_accepted(const struct advice_table *t, const struct candidate *candidate,
-                        unsigned column, unsigned symptom)
+static bool is_accepted(const struct advice_table *t, unsigned column, unsigned symptom)
 {
     const struct symptoms *all = &t->bench.symptoms;
     if (symptom_is_false_failover(symptom) && t->bench.limit.is_objective)
         return column == COLUMN_WRITTEN;
-    if (!is_default_goal(symptom) && !is_of_single_faults(candidate, column, symptom))
+    if (!is_default_goal(symptom) && symptom != SYMPTOM_SINGLE_STALL)
         return false;
     for (unsigned i = SYMPTOM_FIRST_GOAL; i < SYMPTOM_FIRST_GOAL + all->goals.count; i++)
         if ((symptom_replaces_limit(&all->all[i], symptom) && !rule_expects_problem(t, i))
@@ -220,7 +210,7 @@ static bool is_accepted(const struct advice_table *t, const struct candidate *ca
 
 static enum finding_standing standing_of(const struct advice_table *t, const struct finding *f)
 {
-    if (is_by_design(t, f) || is_accepted(t, t->present, f->column, f->symptom))
+    if (is_by_design(t, f) || is_accepted(t, f->column, f->symptom))
         return STANDING_NORMAL;
     if (!is_too_rare(present_count(t, f)))
         return STANDING_OTHER;
@@ -329,7 +319,7 @@ static uint64_t lesser_false_failovers(const struct advice_table *t)
         const bool is_of_scenario = f->standing == STANDING_ASKED && f->column == COLUMN_WRITTEN;
         is_grave |= is_of_scenario && s->rank < RANK_ELECTIONS;
         fails_goal |= is_of_scenario && s->goal != NULL;
-        single |= is_of_single_faults(t->present, f->column, f->symptom) ? bit_of(t, f) : 0;
+        single |= f->symptom == SYMPTOM_SINGLE_STALL ? bit_of(t, f) : 0;
         rate |= f->column == COLUMN_RATE ? bit_of(t, f) : 0;
     }
     if (t->bench.limit.is_objective)
@@ -542,8 +532,7 @@ bool rule_is_new(const struct advice_table *t, const struct candidate *candidate
                  unsigned symptom)
 {
     const struct symptom *s = &t->bench.symptoms.all[symptom];
-    if (t->columns[column].role == ROLE_EVIDENCE || s->is_remark
-        || is_accepted(t, candidate, column, symptom))
+    if (t->columns[column].role == ROLE_EVIDENCE || s->is_remark || is_accepted(t, column, symptom))
         return false;
     if (rule_expects_problem(t, symptom))
         return false;

@@ -99,8 +99,7 @@ bool words_repeat(const struct advice_table *t, uint64_t findings, unsigned inde
     const struct finding *own = &t->findings[index];
     for (unsigned i = 0; i < index; i++) {
         const unsigned symptom = t->findings[i].symptom;
-        const bool is_part = own->column == COLUMN_RATE && symptom == SYMPTOM_SINGLE_STALL;
-        if ((findings & FINDING_BIT(i)) != 0 && (symptom == own->symptom || is_part))
+        if ((findings & FINDING_BIT(i)) != 0 && symptom == own->symptom)
             return true;
     }
     return false;
@@ -209,7 +208,7 @@ struct phrase count_words(const struct advice_table *t, const struct candidate *
     if (count.runs == 0)
         return phrase_format("-");
     if (column == COLUMN_RATE)
-        return rate_cell(&candidate->pace.rate);
+        return rate_cell(&candidate->pace.rate, t->bench.limit);
     if (count.is_open)
         return phrase_format("undecided in %" PRIu64 " of %" PRIu64, count.touched, count.runs);
     if (t->columns[column].words != NULL)
@@ -266,7 +265,8 @@ const char *changes_options(struct advice_table *t, const struct fix_changes *ch
 
 const char *words_of_rate(struct advice_table *t, const struct candidate *candidate)
 {
-    return arena_format(&t->arena, "%s", rate_words_with_noun(&candidate->pace.rate).text);
+    return arena_format(&t->arena, "%s",
+                        rate_words_with_noun(&candidate->pace.rate, t->bench.limit).text);
 }
 
 /* "" if the symptom has no size that people know. */

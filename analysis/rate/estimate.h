@@ -1,5 +1,6 @@
-/* Estimates the rate of false failovers of a scenario. The result depends neither on the scenario's
- * seeds, `runs` and `duration`, nor on the number of jobs.
+/* Estimates the rate of false failovers of a scenario by importance sampling. The result depends
+ * neither on the scenario's seeds, `runs` and `duration`, nor on the number of jobs. strata.h plans
+ * the runs, and nominal_run.h explains one of them.
  *
  *     struct rate rate = {0};
  *     const struct rate_test test = {RATE_DECIDE, rate_limit_of_scenario(scenario)};

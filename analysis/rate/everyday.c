@@ -1,12 +1,9 @@
 #include "analysis/rate/everyday.h"
 
-#include <math.h>
-
 #include "analysis/record/origins.h"
-#include "analysis/record/rate.h"
 #include "scenarios/language/read/shuffle.h"
-#include "sim/base/distribution_tail.h"
 #include "sim/base/fixed.h"
+#include "sim/base/quantile.h"
 #include "sim/cluster/times.h"
 #include "sim/faults/schedule/severity.h"
 
@@ -14,14 +11,12 @@
  * it is also long above LONG_DELAY_MAX. */
 #define LONG_DELAY_SHARES 4
 #define LONG_DELAY_MAX (4 * SECOND)
-#define RARE_STALLS 10u /* a day; a few days of plain runs test those that are more frequent */
-#define DAY_DRAWS_MAX 100000.0
 /* More writes in a timeout change the rate by much less than they slow the estimate down. */
 #define WRITES_PER_TIMEOUT_MAX 10
-/* Less loss hardly ever takes all heartbeats of a timeout. TCP also repeats what is lost. */
+/* Less loss hardly ever takes all heartbeats of a timeout. */
 #define DATAGRAM_LOSS_HARMLESS (FIXED_ONE / 1000 + 1)
-#define TCP_LOSS_HARMLESS (FIXED_ONE / 100 + 1)
-#define EPISODE_MAX (12 * HOUR) /* a longer degradation cannot be a daily one */
+#define DEGRADATION_MAX (12 * HOUR) /* a longer one that happens once counts as endless */
+#define RUN_DURATION (DISTRIBUTION_MAX / 2)
 
 bool everyday_exists(const struct scenario *s)
 {
@@ -54,18 +49,28 @@ static void add_lasting(struct everyday *e, const struct fault_spec *written)
     f->never_waits = !f->wait_for_leader;
 }
 
-static void add_source(struct everyday *e, const struct fault_spec *written, uint32_t index)
+static void add_source(struct everyday *e, const struct fault_spec *written)
 {
-    static const struct distribution daily = {DISTRIBUTION_EXPONENTIAL, .a = DAY};
-    struct hiccup_source *h = &e->sources[e->source_count++];
-    *h = (struct hiccup_source){without_times(*written), .entry = e->first_fault_entry + index};
-    if (h->fault.recurring)
-        return;
-    h->fault.recurring = true;
-    h->fault.gaps = &daily;
-    h->fault.at = (struct sim_range){DAY, DAY};
-    if (index < RATE_DAILY_ENTRIES_MAX)
-        e->daily_entries |= UINT64_C(1) << index;
+    const uint32_t entry = e->source_count > 0 ? e->sources[e->source_count - 1].entry + 1 : 0;
+    e->sources[e->source_count++] = (struct hiccup_source){without_times(*written), .entry = entry};
+}
+
+uint32_t fault_kind_with_effects(uint32_t effects)
+{
+    uint32_t kind = 0;
+    while (fault_kinds[kind]->effects != effects) {
+        kind++;
+        sim_assert(fault_kinds[kind] != NULL);
+    }
+    return kind;
+}
+
+static struct fault_spec crash_of_leader(void)
+{
+    static const struct selector_item leader = {SELECTOR_LEADER, 0};
+    return (struct fault_spec){fault_kind_with_effects(FAULT_CRASHES),
+                               .at = {RUN_DURATION + 1, RUN_DURATION + 1}, .has_for = true,
+                               .arguments.target = {&leader, 1}, .never_waits = true};
 }
 
 static bool selectors_equal(struct selector a, struct selector b)
@@ -111,7 +116,7 @@ static struct fault_spec with_end_of_stage(const struct scenario *s, struct faul
 
 static bool is_endless(const struct fault_spec *f)
 {
-    return !f->has_for || (!f->recurring && f->lasting.min >= EPISODE_MAX);
+    return !f->has_for || (!f->recurring && f->lasting.min >= DEGRADATION_MAX);
 }
 
 bool everyday_keeps_fault(const struct scenario *s, uint32_t index)
@@ -123,18 +128,23 @@ bool everyday_keeps_fault(const struct scenario *s, uint32_t index)
     if (is_endless(&f))
         return nature == NATURE_DEGRADATION;
     /* A recurring absence stays however long it is: a node that returns can depose the leader. */
-    return f.recurring ? nature != NATURE_FAILURE : !severity_is_failure(s, &f, f.lasting.min);
+    return f.recurring && nature != NATURE_FAILURE;
 }
 
-static void take_fault(struct everyday *e, uint32_t index)
+bool everyday_happens_once(const struct scenario *s, uint32_t index)
 {
-    if (!everyday_keeps_fault(e->written, index))
-        return;
-    const struct fault_spec f = with_end_of_stage(e->written, e->written->faults[index]);
-    if (is_endless(&f))
-        add_lasting(e, &f);
-    else
-        add_source(e, &f, index);
+    const struct fault_spec f = with_end_of_stage(s, s->faults[index]);
+    const bool has_one_time = f.when == NULL && !f.recurring && !is_endless(&f);
+    return has_one_time && severity_nature(&f) != NATURE_ADJUSTMENT
+           && !severity_is_failure(s, &f, f.lasting.min);
+}
+
+uint32_t everyday_single_stall(const struct scenario *s)
+{
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        if (everyday_happens_once(s, i))
+            return i + 1;
+    return 0;
 }
 
 bool scenario_stalls_each_leader(const struct scenario *s)
@@ -150,145 +160,23 @@ bool scenario_stalls_each_leader(const struct scenario *s)
     return s->hiccup_count > 0;
 }
 
-/* ---- Groups ---------------------------------------------------------------------------------- */
-
-static bool can_be_long(const struct everyday *e, const struct hiccup_source *h)
-{
-    return h->recording == NULL && h->fault.lasting.max > e->long_stall
-           && !severity_is_failure(e->written, &h->fault, h->fault.lasting.min);
-}
-
-static struct stall_group group_from(const struct everyday *e, uint32_t first)
-{
-    const struct distribution *lengths = e->sources[first].fault.lengths;
-    return (struct stall_group){
-        first, .tail_words
-               = lengths != NULL ? distribution_tail_words(lengths, e->long_stall) : UINT64_MAX};
-}
-
-static void find_groups(struct everyday *e)
-{
-    e->groups = arena_array(&e->arena, (size_t) e->source_count + 1, sizeof *e->groups);
-    e->group_count = 0;
-    e->per_second = 0;
-    for (uint32_t i = 0; i < e->source_count; i++) {
-        const struct hiccup_source *h = &e->sources[i];
-        if (!can_be_long(e, h))
-            continue;
-        if (e->group_count == 0
-            || e->sources[e->groups[e->group_count - 1].first].entry != h->entry)
-            e->groups[e->group_count++] = group_from(e, i);
-        /* With a distribution, `at` holds its mean. */
-        const double mean_gap = ((double) h->fault.at.min + (double) h->fault.at.max) / 2 + 1;
-        struct stall_group *group = &e->groups[e->group_count - 1];
-        group->count++;
-        group->per_second += SECOND / mean_gap;
-        e->per_second += SECOND / mean_gap;
-    }
-}
-
-static const struct stall_group *draw_group(const struct everyday *e, struct rng *stream)
-{
-    const struct stall_group *group = e->groups, *last = group + e->group_count - 1;
-    if (group == last)
-        return group;
-    double place = (double) (rng_next(stream) >> 11) / 0x1p53 * e->per_second;
-    for (; group < last && place >= group->per_second; group++)
-        place -= group->per_second;
-    return group;
-}
-
-/* Returns the group of the next stall that can be long, and leaves the stream before its length.
- * Nearly all stalls are short, and computing their lengths would take most of the time. */
-static const struct stall_group *skip_short_stalls(const struct everyday *e, struct stall_draws *d)
-{
-    struct stall_draws own = *d; /* so that it can stay in registers */
-    const struct stall_group *found = NULL;
-    while (found == NULL && own.count < own.count_max) {
-        const struct stall_group *group = draw_group(e, &own.stream);
-        const struct rng before = own.stream;
-        own.count++;
-        if (rng_next(&own.stream) <= group->tail_words) {
-            own.stream = before;
-            found = group;
-        }
-    }
-    *d = own;
-    return found;
-}
-
-sim_ns everyday_next_long_stall(const struct everyday *e, struct stall_draws *draws,
-                                const struct stall_group **group)
-{
-    while ((*group = skip_short_stalls(e, draws)) != NULL) {
-        const struct fault_spec *f = &e->sources[(*group)->first].fault;
-        const sim_ns length = f->lengths != NULL
-                                  ? distribution_draw(f->lengths, &draws->stream)
-                                  : rng_between(&draws->stream, f->lasting.min, f->lasting.max);
-        if (length > e->long_stall && !severity_is_failure(e->written, f, length))
-            return length;
-    }
-    return 0;
-}
-
-/* The length that about RARE_STALLS stalls of the groups exceed in a day. */
-static sim_ns rare_length(const struct everyday *e)
-{
-    struct stall_draws draws
-        = {rng_stream(0, RNG_SWARM, rng_key("rare", sizeof "rare" - 1), 0),
-           .count_max = (uint64_t) fmin(e->per_second * DAY_SECONDS, DAY_DRAWS_MAX)};
-    const struct stall_group *group;
-    sim_ns longest[RARE_STALLS + 1] = {0}; /* in ascending order */
-    for (sim_ns length; (length = everyday_next_long_stall(e, &draws, &group)) > 0;) {
-        for (unsigned i = 0; i <= RARE_STALLS && length > longest[i]; i++) {
-            if (i > 0)
-                longest[i - 1] = longest[i];
-            longest[i] = length;
-        }
-    }
-    return longest[0];
-}
-
-/* A node or a leader can have a far shorter deadline than the timeout. So a stall that is too rare
- * for the plain runs is long, too, unless only these give the upper end anyway. */
-static void find_long_stalls(struct everyday *e)
-{
-    find_groups(e); /* of all stalls, because long_stall is still 0 */
-    const sim_ns rare = everyday_has_other_causes(e) ? SIM_FOREVER : rare_length(e);
-    e->long_stall = rare < e->long_delay ? rare : e->long_delay;
-    find_groups(e);
-}
-
-bool everyday_is_one_time(const struct everyday *e, uint32_t source)
-{
-    const uint32_t entry = e->sources[source].entry;
-    return entry >= e->first_fault_entry
-           && !e->written->faults[entry - e->first_fault_entry].recurring;
-}
-
-bool everyday_boosts(const struct everyday *e, uint32_t source)
-{
-    return can_be_long(e, &e->sources[source]);
-}
-
 void everyday_open(struct everyday *e, const struct scenario *s)
 {
-    *e = (struct everyday){s, .timeout = times_failure_timeout(s)};
-    const sim_ns share = e->timeout / LONG_DELAY_SHARES;
-    e->long_delay = share < LONG_DELAY_MAX ? share : LONG_DELAY_MAX;
+    *e = (struct everyday){.written = s};
     e->sources
         = arena_array(&e->arena, (size_t) s->hiccup_count + s->fault_count + 1, sizeof *e->sources);
     e->lasting = arena_array(&e->arena, (size_t) s->fault_count + 1, sizeof *e->lasting);
-    for (const struct hiccup_source *h = s->hiccups; e->source_count < s->hiccup_count; h++) {
-        e->sources[e->source_count++] = *h;
-        e->first_fault_entry = h->entry + 1;
-        const double days = h->recording != NULL ? (double) h->recording->period / DAY : 0;
-        if (days > e->recorded_days)
-            e->recorded_days = days;
+    for (uint32_t i = 0; i < s->hiccup_count; i++)
+        e->sources[e->source_count++] = s->hiccups[i];
+    for (uint32_t i = 0; i < s->fault_count; i++) {
+        if (!everyday_keeps_fault(s, i))
+            continue;
+        if (is_endless(&s->faults[i]))
+            add_lasting(e, &s->faults[i]);
+        else
+            add_source(e, &s->faults[i]);
     }
-    for (uint32_t i = 0; i < s->fault_count; i++)
-        take_fault(e, i);
-    find_long_stalls(e);
+    e->lasting[e->lasting_count] = crash_of_leader();
 }
 
 void everyday_close(struct everyday *e)
@@ -320,42 +208,39 @@ bool scenario_loses_datagrams(const struct scenario *s)
     return is_lossy && s->transport == TRANSPORT_DATAGRAM;
 }
 
-/* One round trip and one sync in a million take longer. */
+bool scenario_loses_packets(const struct scenario *s)
+{
+    return network_loses(s, 0);
+}
+
+static sim_ns longer_tail(sim_ns longest, const struct distribution *d)
+{
+    const sim_ns own = distribution_quantile(d, QUANTILE_TAIL_MIN);
+    return own > longest ? own : longest;
+}
+
+/* A cluster sends millions of packets a day, so even a one in a billion latency has a rate. */
 static sim_ns longest_delay(const struct scenario *s)
 {
-    sim_ns latency = distribution_upper(&s->network.latency);
-    for (uint32_t i = 0; i < s->link_count; i++) {
-        const struct link_conditions *c = &s->links[i].conditions;
-        if (c->has_latency && distribution_upper(&c->latency) > latency)
-            latency = distribution_upper(&c->latency);
-    }
-    return sim_add(sim_times(latency, 2), scenario_disk_upper(s));
+    sim_ns latency = longer_tail(0, &s->network.latency), sync = longer_tail(0, &s->disk_sync);
+    for (uint32_t i = 0; i < s->link_count; i++)
+        if (s->links[i].conditions.has_latency)
+            latency = longer_tail(latency, &s->links[i].conditions.latency);
+    for (node_id id = 0; s->machines != NULL && id < s->nodes + s->services; id++)
+        if (s->machines[id] != NULL)
+            sync = longer_tail(sync, &s->machines[id]->disk_sync);
+    return sim_add(sim_times(latency, 2), sync);
 }
 
-bool everyday_is_calm(const struct everyday *e)
+bool scenario_is_calm(const struct scenario *s)
 {
-    return e->source_count + e->lasting_count == 0 && !network_loses(e->written, 0)
-           && longest_delay(e->written) <= e->long_delay;
-}
-
-bool everyday_has_other_causes(const struct everyday *e)
-{
-    const struct scenario *s = e->written;
-    bool has_some = e->lasting_count > 0 || longest_delay(s) > e->long_delay;
-    for (const struct hiccup_source *h = e->sources; h < e->sources + e->source_count; h++)
-        has_some |= h->recording != NULL || severity_is_failure(s, &h->fault, h->fault.lasting.min);
-    return has_some
-           || network_loses(s, s->transport == TRANSPORT_TCP ? TCP_LOSS_HARMLESS
-                                                             : DATAGRAM_LOSS_HARMLESS);
-}
-
-bool scenario_is_calm(const struct scenario *scenario)
-{
-    struct everyday e;
-    everyday_open(&e, scenario);
-    const bool is_calm = everyday_is_calm(&e);
-    everyday_close(&e);
-    return is_calm;
+    bool has_faults = s->hiccup_count > 0;
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        has_faults |= everyday_keeps_fault(s, i);
+    const sim_ns delay = longest_delay(s);
+    const bool has_long_delay
+        = delay > times_failure_timeout(s) / LONG_DELAY_SHARES || delay > LONG_DELAY_MAX;
+    return !has_faults && !has_long_delay && !scenario_loses_packets(s);
 }
 
 /* ---- One run --------------------------------------------------------------------------------- */
@@ -364,26 +249,25 @@ bool scenario_is_calm(const struct scenario *scenario)
 static sim_ns write_interval(const struct everyday *e)
 {
     const struct workload *load = &e->written->workload;
-    const sim_ns thinned = e->timeout / WRITES_PER_TIMEOUT_MAX;
+    const sim_ns thinned = times_failure_timeout(e->written) / WRITES_PER_TIMEOUT_MAX;
     const bool writes_matter = load->watchdog > 0 || scenario_loses_datagrams(e->written);
     const bool is_busy = load->interval > 0 && load->interval < thinned;
     return is_busy && !writes_matter && load->kind == WORKLOAD_OPERATIONS ? thinned
                                                                           : load->interval;
 }
 
-struct scenario *everyday_scenario(const struct everyday *e, uint64_t seed, sim_ns duration,
-                                   const struct hiccup_source *sources, uint32_t source_count)
+struct scenario *everyday_scenario(const struct everyday *e, uint64_t seed)
 {
     struct scenario *s = scenario_borrowed(e->written, seed);
     sim_assert(s != NULL); /* without memory, the program has ended */
-    s->duration = duration;
+    s->duration = RUN_DURATION;
     s->settle = 0;
     s->expectation_count = 0;
     s->chaos = (struct chaos){0};
     s->faults = e->lasting;
-    s->fault_count = e->lasting_count;
-    s->hiccups = sources;
-    s->hiccup_count = source_count;
+    s->fault_count = e->lasting_count + 1;
+    s->hiccups = e->sources;
+    s->hiccup_count = e->source_count;
     s->workload.interval = write_interval(e);
     return s;
 }

@@ -15,6 +15,10 @@
 #define START_MIN (30 * SECOND)
 #define START_TIMEOUTS 10
 
+static constexpr unsigned LENGTH_TRIES = 3; /* each is half as long again */
+/* At a lower rate, the runs of all seeds together would hardly have one. */
+static constexpr double AS_WRITTEN_PER_DAY_MIN = 0.05;
+
 static const char *duration_text(struct arena *arena, sim_ns time)
 {
     char text[UNIT_TEXT_MAX];
@@ -27,6 +31,11 @@ static sim_ns rounded_up(sim_ns time, sim_ns unit)
     return sim_times(time / unit + (time % unit != 0), unit);
 }
 
+static bool is_loss(const struct rate_example *x)
+{
+    return (fault_kinds[x->fault]->effects & FAULT_LOSES) != 0;
+}
+
 unsigned rate_example_changes(struct arena *arena, const struct rate_example *x,
                               struct override changes[EXAMPLE_CHANGES_MAX])
 {
@@ -34,9 +43,10 @@ unsigned rate_example_changes(struct arena *arena, const struct rate_example *x,
     if (x->kind == EXAMPLE_STALL)
         changes[count++] = (struct override){
             "faults",
-            arena_format(arena, "[{at: %s, for: %s, %s: %s}]", duration_text(arena, x->at),
+            arena_format(arena, "[{at: %s, for: %s, %s: %s%s}]", duration_text(arena, x->at),
                          duration_text(arena, rounded_up(x->length, MILLISECOND)),
-                         fault_kinds[x->fault]->name, stall_target_names[x->target])};
+                         fault_kinds[x->fault]->name, is_loss(x) ? "100%, of: " : "",
+                         stall_target_names[x->target])};
     if (x->kind >= EXAMPLE_STALL && x->duration > 0)
         changes[count++] = (struct override){"duration", duration_text(arena, x->duration)};
     return count;
@@ -81,34 +91,47 @@ static bool try_seeds(struct rate_example *x, const struct scenario *scenario,
     return good;
 }
 
-/* Whether stalls cause at least half of the rate. Only the plain runs count the other causes. */
-static bool is_mostly_of_stalls(const struct rate *rate)
+/* The typical fault can be just too short without the bad luck that came with it. */
+static bool try_fault(struct rate_example *x, const struct scenario *scenario,
+                      struct failure *failure)
 {
-    return 2 * (double) rate->other_count <= rate_per_day(rate).value * rate->plain.days;
+    const sim_ns start = sim_times(times_timeout(scenario), START_TIMEOUTS);
+    x->kind = EXAMPLE_STALL;
+    x->at = start > START_MIN ? rounded_up(start, SECOND) : START_MIN;
+    for (unsigned i = 0; i < LENGTH_TRIES && x->election == 0; i++) {
+        if (i > 0)
+            x->length = sim_add(x->length, x->length / 2);
+        const sim_ns end = sim_add(sim_times(x->at, 2), x->length > x->at / 2 ? x->length : 0);
+        x->duration = scenario->duration < end ? rounded_up(end, SECOND) : 0;
+        if (!try_seeds(x, scenario, failure))
+            return false;
+    }
+    return true;
+}
+
+static bool try_as_written(struct rate_example *x, double per_day, const struct scenario *scenario,
+                           struct failure *failure)
+{
+    const double days = fmin(1 / per_day / 4, 1); /* about every fourth run should do */
+    const sim_ns wanted = rounded_up((sim_ns) (days * DAY), MINUTE);
+    x->kind = EXAMPLE_AS_WRITTEN;
+    x->duration = wanted <= scenario->duration ? 0 : wanted;
+    return per_day < AS_WRITTEN_PER_DAY_MIN || try_seeds(x, scenario, failure);
 }
 
 bool rate_find_example(struct rate *rate, const struct scenario *scenario, struct failure *failure)
 {
-    if (rate->example.kind != EXAMPLE_UNSOUGHT || rate_count(rate) == 0)
+    if (rate->example.kind != EXAMPLE_UNSOUGHT || !rate_has_hits(rate))
         return true;
     struct rate_example x = rate->example;
-    if (x.length > 0 && is_mostly_of_stalls(rate)) {
-        const sim_ns start = sim_times(times_timeout(scenario), START_TIMEOUTS);
-        x.kind = EXAMPLE_STALL;
-        x.at = start > START_MIN ? rounded_up(start, SECOND) : START_MIN;
-        x.duration = scenario->duration < sim_times(x.at, 2) ? sim_times(x.at, 2) : 0;
-        if (!try_seeds(&x, scenario, failure))
-            return false;
-    }
-    if (x.election == 0) {
-        /* A daily fault happens in each run. Otherwise, about every fourth run should do. */
-        const double days = fmin(1 / rate_per_day(rate).value / 4, 1);
-        const sim_ns wanted = rounded_up((sim_ns) (days * DAY), MINUTE);
-        x.kind = EXAMPLE_AS_WRITTEN;
-        x.duration = rate_is_of_daily_faults(rate) || wanted <= scenario->duration ? 0 : wanted;
-        if (!try_seeds(&x, scenario, failure))
-            return false;
-    }
+    /* A total loss only stands for a run of lost packets, so a real one comes first. */
+    const bool has_loss = x.length > 0 && is_loss(&x);
+    if (rate_is_of_stalls(rate) && !try_fault(&x, scenario, failure))
+        return false;
+    if (x.election == 0 && !try_as_written(&x, rate->per_day.value, scenario, failure))
+        return false;
+    if (x.election == 0 && has_loss && !try_fault(&x, scenario, failure))
+        return false;
     x.kind = x.election == 0 ? EXAMPLE_NONE : x.kind;
     rate->example = x;
     return true;

@@ -6,21 +6,27 @@
 #include "scenarios/language/read/objectives.h"
 #include "sim/observe/metric_traits.h"
 
-#define ROUND_EVENTS_MIN 200000u
-#define ROUND_EVENTS_MAX 4000000u
-#define ROUND_SHARES 4u /* a round adds one such share to the earlier events */
+/* Budgets, in events. */
+static constexpr uint64_t LOOK_EVENTS = 1'500'000;
+static constexpr uint64_t CHECK_EVENTS = 4'000'000;
+static constexpr uint64_t DECIDE_EVENTS = 12'000'000;
+static constexpr uint64_t OBJECTIVE_EVENTS = 40'000'000;
+static constexpr uint64_t RECORDING_EVENTS = 120'000'000;
 
-#define COUNT_FOR_VALUE 20u   /* with so many false failovers, a rate is known within 50 % */
-#define COUNT_FOR_FAILURE 10u /* fewer do not end an estimate early */
-/* So many false failovers of the plain runs, at this multiple of the rate, call for more runs. */
-#define COUNT_FOR_DOUBT 5u
-#define DOUBT_FACTOR 1.5
-/* Only plain runs show what the network causes alone. */
-#define PLAIN_DAYS_FOR_PASS 4.0
-#define QUIET_PLAIN_LENGTH 0.5 /* while nothing suggests that they will show anything */
-/* An estimate can be off by this factor, so an early pass keeps that distance from the limit. */
-#define PASS_MARGIN 2.0
-#define PARTIAL_FACTOR 3.0 /* of the value; see rate_is_partial() */
+/* Effective sample sizes. */
+static constexpr double SIZE_FOR_TRUST = 10; /* a lower one can come with too narrow an interval */
+static constexpr double SIZE_FOR_FAILURE = 20;
+static constexpr double SIZE_FOR_PASS = 30;
+
+/* Episodes. A rare combination of biases needs many to show up at all. */
+static constexpr uint64_t EPISODES_FOR_TRUST = 1000;
+static constexpr uint64_t EPISODES_FOR_LOOK = 1500;
+static constexpr uint64_t EPISODES_FOR_PASS = 2500;
+static constexpr uint64_t EPISODES_FOR_THOROUGH = 8000;
+
+/* A value that is lower than the limit by this factor passes, however rough it is. */
+static constexpr double NEGLIGIBLE_FACTOR = 10;
+static constexpr double ERROR_FACTOR = 2; /* an estimate can be off by this much */
 
 /* ---- The limit ------------------------------------------------------------------------------- */
 
@@ -32,27 +38,34 @@ bool rate_is_bound(const struct objective_bound *bound)
 
 struct rate_limit rate_limit_of_bound(const struct objective_bound *bound)
 {
-    return (struct rate_limit){bound->limit / bound->per * DAY_SECONDS, .is_objective = true};
+    return (struct rate_limit){bound->limit / bound->per * DAY_SECONDS, .is_objective = true,
+                               .period_days = bound->per / DAY_SECONDS};
+}
+
+static struct rate_limit lower_limit(struct rate_limit a, struct rate_limit b)
+{
+    return b.per_day < a.per_day ? b : a;
 }
 
 /* The highest rate that the term allows; infinite if it sets no limit. */
-static double allowed_by(const struct objective_term *t)
+static struct rate_limit allowed_by(const struct objective_term *t)
 {
+    if (t->kind == OBJECTIVE_BOUND)
+        return rate_is_bound(&t->bound) && t->bound.is_upper
+                   ? rate_limit_of_bound(&t->bound)
+                   : (struct rate_limit){.per_day = (double) INFINITY};
+    const struct rate_limit left = allowed_by(t->left), right = allowed_by(t->right);
     if (t->kind == OBJECTIVE_AND)
-        return fmin(allowed_by(t->left), allowed_by(t->right));
-    if (t->kind == OBJECTIVE_OR)
-        return fmax(allowed_by(t->left), allowed_by(t->right));
-    return rate_is_bound(&t->bound) && t->bound.is_upper ? rate_limit_of_bound(&t->bound).per_day
-                                                         : (double) INFINITY;
+        return lower_limit(left, right);
+    return right.per_day > left.per_day ? right : left;
 }
 
 struct rate_limit rate_limit_of(struct objectives objectives)
 {
-    double allowed = (double) INFINITY;
+    struct rate_limit allowed = {.per_day = (double) INFINITY};
     for (uint32_t i = 0; i < objectives.count; i++)
-        allowed = fmin(allowed, allowed_by(objectives.all[i].root));
-    const bool is_objective = !isinf(allowed);
-    return (struct rate_limit){is_objective ? allowed : 1 / RATE_MONTH_DAYS, is_objective};
+        allowed = lower_limit(allowed, allowed_by(objectives.all[i].root));
+    return allowed.is_objective ? allowed : (struct rate_limit){.per_day = 1 / RATE_MONTH_DAYS};
 }
 
 struct rate_limit rate_limit_of_scenario(const struct scenario *scenario)
@@ -67,150 +80,129 @@ struct rate_limit rate_limit_of_scenario(const struct scenario *scenario)
 
 bool rate_is_clearly_too_high(const struct rate *rate, struct rate_limit limit)
 {
-    return rate_per_day(rate).low > limit.per_day;
+    return rate->per_day.low > limit.per_day;
 }
 
 static bool covers_recordings(const struct rate *rate)
 {
-    return rate->plain.days >= rate->recorded_days;
+    return rate->days >= rate->recorded_days;
+}
+
+static bool is_negligible(const struct rate *rate, struct rate_limit limit)
+{
+    return NEGLIGIBLE_FACTOR * rate->per_day.high <= limit.per_day;
+}
+
+enum rate_doubt rate_doubt_of(const struct rate *rate, struct rate_limit limit)
+{
+    if (rate->days <= 0)
+        return DOUBT_NO_LEADER;
+    if (!covers_recordings(rate))
+        return DOUBT_RECORDING;
+    if (rate_has_upper_end(rate) && !rate->is_undisturbed && rate->per_day.high >= limit.per_day)
+        return DOUBT_INTERVAL;
+    if (rate->is_undisturbed || rate->earlier_version[0] != '\0')
+        return DOUBT_NONE;
+    if (rate->effective_size < SIZE_FOR_TRUST && !is_negligible(rate, limit))
+        return DOUBT_EFFECTIVE_SIZE;
+    if (rate->effective_size < SIZE_FOR_TRUST && rate->episodes < EPISODES_FOR_TRUST)
+        return DOUBT_FEW_EPISODES;
+    if (rate->cut_per_day > 0 && rate->per_day.high + rate->cut_per_day >= limit.per_day)
+        return DOUBT_CUT_STALLS;
+    return rate->has_unbiased_delay ? DOUBT_UNBIASED_DELAY : DOUBT_NONE;
 }
 
 bool rate_is_proven(const struct rate *rate, struct rate_limit limit)
 {
-    return rate_per_day(rate).high < limit.per_day && covers_recordings(rate);
+    return rate_doubt_of(rate, limit) == DOUBT_NONE;
 }
 
-bool rate_is_partial(const struct rate *rate)
+bool rate_is_contradicted(const struct rate *rate, uint64_t count, double days)
 {
-    const double value = rate_per_day(rate).value;
-    const bool is_of_stalls = rate->extra.count > 0 && rate->other_count == 0;
-    return rate->has_other_causes && is_of_stalls && value < 1 / RATE_MONTH_DAYS
-           && estimate_poisson(0, rate->plain.days).high > PARTIAL_FACTOR * value;
-}
-
-bool rate_is_contradicted(const struct rate *rate, uint64_t count, uint64_t runs, double days)
-{
-    /* Each run has the one-time faults of a whole day. */
-    const double tested = days + (rate->daily_entries != 0 ? (double) runs : 0);
     return rate_is_known(rate)
-           && estimate_poisson(count, tested).low > PASS_MARGIN * rate_per_day(rate).high;
+           && estimate_poisson(count, days).low > ERROR_FACTOR * rate->per_day.high;
 }
 
-bool rate_is_of_daily_faults(const struct rate *rate)
+bool rate_is_of_stalls(const struct rate *rate)
 {
-    return 2 * rate->daily_count > rate_count(rate);
-}
-
-static double days_needed(const struct rate *rate)
-{
-    return fmax(RATE_DAYS_MIN, rate->recorded_days);
+    return rate->example.length > 0
+           && (fault_kinds[rate->example.fault]->effects & FAULT_LOSES) == 0;
 }
 
 enum rate_ruling rate_ruling(const struct rate *rate, struct rate_limit limit)
 {
     if (!rate_is_known(rate))
         return RATE_UNKNOWN;
-    if (rate->is_undisturbed)
-        return RATE_PASSES;
     if (limit.is_objective ? rate_is_clearly_too_high(rate, limit)
-                           : rate_per_day(rate).value >= limit.per_day)
+                           : rate->per_day.value >= limit.per_day)
         return RATE_TOO_HIGH;
     const bool is_covered = limit.is_objective ? rate_is_proven(rate, limit)
-                                               : rate_covered_days(rate) >= days_needed(rate);
+                                               : rate->days > 0 && covers_recordings(rate);
     return is_covered ? RATE_PASSES : RATE_TOO_LITTLE_COVERED;
 }
 
 /* ---- When to stop ---------------------------------------------------------------------------- */
 
-/* The runs with extra stalls get half of a budget, also if the plain runs need less. */
-static uint64_t budget_used(const struct rate *rate)
+static bool has_rough_value(const struct rate *rate)
 {
-    return rate->extra.events > rate->plain.events ? 2 * rate->extra.events : rate_events(rate);
-}
-
-uint64_t rate_round_events(const struct rate *rate)
-{
-    const uint64_t share = budget_used(rate) / ROUND_SHARES;
-    if (share < ROUND_EVENTS_MIN)
-        return ROUND_EVENTS_MIN;
-    return share < ROUND_EVENTS_MAX ? share : ROUND_EVENTS_MAX;
-}
-
-static bool is_spent(const struct rate *rate, uint64_t budget)
-{
-    return budget_used(rate) + rate_round_events(rate) > budget;
-}
-
-double rate_plain_length(const struct rate *rate, struct rate_limit limit)
-{
-    if (rate->has_other_causes || rate->plain.count > 0)
-        return 1;
-    if (rate->plain.days >= PLAIN_DAYS_FOR_PASS)
-        return 0;
-    /* Beside frequent false failovers, only the plain runs show which share the stalls cause. */
-    const bool are_rare = rate_is_known(rate) && rate_per_day(rate).value * PLAIN_DAYS_FOR_PASS < 1;
-    const bool delays_pass = is_spent(rate, RATE_LOOK_EVENTS) && rate_is_proven(rate, limit);
-    return are_rare && !delays_pass ? QUIET_PLAIN_LENGTH : 1;
-}
-
-static bool is_precise(const struct rate *rate)
-{
-    const bool is_in_doubt
-        = rate->plain.count >= COUNT_FOR_DOUBT
-          && rate_of_plain_runs(rate).value > DOUBT_FACTOR * rate_per_day(rate).value;
-    return rate_effective_count(rate) >= COUNT_FOR_VALUE && !is_in_doubt && !rate_is_partial(rate);
+    const bool is_below_display = rate->per_day.high < 1 / RATE_YEAR_DAYS;
+    return rate->effective_size >= SIZE_FOR_TRUST
+           || (is_below_display && rate->episodes >= EPISODES_FOR_LOOK && covers_recordings(rate));
 }
 
 static bool fails_early(const struct rate *rate, struct rate_limit limit)
 {
-    return rate_effective_count(rate) >= COUNT_FOR_FAILURE && rate_is_clearly_too_high(rate, limit);
+    const bool is_precise = rate->effective_size >= SIZE_FOR_FAILURE;
+    return rate_is_clearly_too_high(rate, limit) && (is_precise || rate->events >= CHECK_EVENTS);
 }
 
 static bool passes_early(const struct rate *rate, struct rate_limit limit)
 {
-    const double margin = limit.is_objective ? 1 : PASS_MARGIN;
-    const bool has_plain_days
-        = rate->plain.days >= PLAIN_DAYS_FOR_PASS || rate_of_plain_runs(rate).high < limit.per_day;
-    return has_plain_days && covers_recordings(rate)
-           && margin * rate_per_day(rate).high < limit.per_day;
-}
-
-/* Whether the largest budget could still give a ruling. */
-static bool is_within_reach(const struct rate *rate, struct rate_limit limit)
-{
-    const double days = rate_covered_days(rate) * RATE_PROVE_EVENTS / (double) budget_used(rate);
-    if (!limit.is_objective)
-        return days >= days_needed(rate);
-    return rate_count(rate) > 0 || estimate_poisson(0, days).high < limit.per_day;
-}
-
-static bool is_decided(const struct rate *rate, struct rate_limit limit)
-{
-    if (fails_early(rate, limit) || passes_early(rate, limit) || is_spent(rate, RATE_PROVE_EVENTS))
-        return true;
-    if (!is_spent(rate, RATE_DECIDE_EVENTS))
+    if (!covers_recordings(rate) || rate->episodes < EPISODES_FOR_PASS)
         return false;
-    return rate_ruling(rate, limit) != RATE_TOO_LITTLE_COVERED || !is_within_reach(rate, limit);
+    const bool is_thorough = rate->episodes >= EPISODES_FOR_THOROUGH;
+    if (is_negligible(rate, limit))
+        return rate->effective_size >= SIZE_FOR_TRUST || is_thorough;
+    const double margin = is_thorough ? 1 : ERROR_FACTOR;
+    return rate->effective_size >= SIZE_FOR_PASS && margin * rate->per_day.high < limit.per_day;
+}
+
+static uint64_t budget_to_decide(const struct rate *rate, struct rate_limit limit)
+{
+    /* The largest budget is only worth spending if it can cover the recording. */
+    const double days_within_reach = rate->days * RECORDING_EVENTS / (double) rate->events;
+    if (!covers_recordings(rate) && days_within_reach >= rate->recorded_days)
+        return RECORDING_EVENTS;
+    const enum rate_doubt doubt = rate_doubt_of(rate, limit);
+    const bool runs_can_help = doubt >= DOUBT_INTERVAL && doubt <= DOUBT_FEW_EPISODES;
+    const bool is_open = runs_can_help && !rate_is_clearly_too_high(rate, limit);
+    return limit.is_objective && is_open ? OBJECTIVE_EVENTS : DECIDE_EVENTS;
 }
 
 bool rate_is_enough(const struct rate *rate, struct rate_test test)
 {
     if (!rate_is_known(rate))
         return false;
+    if (rate->is_undisturbed || rate->earlier_version[0] != '\0')
+        return true;
     if (test.effort == RATE_GLANCE && rate_is_clearly_too_high(rate, test.limit))
         return true;
-    const bool has_value = is_precise(rate) || is_spent(rate, RATE_LOOK_EVENTS);
-    if (rate->is_undisturbed || !has_value)
-        return rate->is_undisturbed;
+    const bool has_learned = rate->rounds > RATE_PILOT_ROUNDS;
+    if (has_learned && rate->days <= 0)
+        return true;
+    const bool has_value = (has_learned && has_rough_value(rate)) || rate->events >= LOOK_EVENTS;
+    if (!has_value)
+        return false;
     switch (test.effort) {
     case RATE_GLANCE:
     case RATE_LOOK:
         return true;
     case RATE_CHECK:
-        return fails_early(rate, test.limit) || rate_is_proven(rate, test.limit)
-               || is_spent(rate, RATE_CHECK_EVENTS);
+        return rate_is_clearly_too_high(rate, test.limit) || rate_is_proven(rate, test.limit)
+               || rate->events >= CHECK_EVENTS;
     case RATE_DECIDE:
-        return is_decided(rate, test.limit);
+        return fails_early(rate, test.limit) || passes_early(rate, test.limit)
+               || (has_learned && rate->events >= budget_to_decide(rate, test.limit));
     }
     sim_unreachable();
 }

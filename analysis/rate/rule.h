@@ -10,17 +10,12 @@ struct objective_bound;
 struct objectives;
 
 #define RATE_MONTH_DAYS 30.0
-#define RATE_DAYS_MIN 7.0 /* of the estimate, for a choice */
-
-/* Budgets, in events. */
-#define RATE_LOOK_EVENTS 2000000u
-#define RATE_CHECK_EVENTS 5000000u
-#define RATE_DECIDE_EVENTS 20000000u
-#define RATE_PROVE_EVENTS 120000000u
+#define RATE_YEAR_DAYS 365.0
 
 struct rate_limit {
     double per_day;
-    bool is_objective; /* then the whole interval must meet it */
+    bool is_objective;  /* then the whole interval must meet it */
+    double period_days; /* of the objective, as the user wrote it; 0: a month */
 };
 
 /* One a month, or the lowest limit that an objective sets for the rate. */
@@ -43,35 +38,39 @@ struct rate_test {
     struct rate_limit limit;
 };
 
-/* The runs of an estimate come in rounds, which depend on nothing but the earlier rounds and the
- * limit. So every command sees the same runs, and only stops after another round. This returns the
- * events of the next round. */
-uint64_t rate_round_events(const struct rate *rate);
-/* The events of a plain run of the next round, as a share of those of a run with extra stalls.
- * 0: further plain runs cannot change the ruling, and the round omits them. */
-double rate_plain_length(const struct rate *rate, struct rate_limit limit);
-/* Whether the test needs no further round. */
+/* Whether the test needs no further round. All commands see the same rounds, and differ only in
+ * where they stop. */
 bool rate_is_enough(const struct rate *rate, struct rate_test test);
+
+/* Why a rate does not prove that the limit holds, in the order of the checks. */
+enum rate_doubt : uint8_t {
+    DOUBT_NONE,
+    DOUBT_NO_LEADER,      /* no run had one */
+    DOUBT_RECORDING,      /* the runs have not replayed all of it */
+    DOUBT_INTERVAL,       /* it reaches the limit */
+    DOUBT_EFFECTIVE_SIZE, /* it is too low for a value so near the limit */
+    DOUBT_FEW_EPISODES,   /* the budget has ended the search for a first false failover */
+    DOUBT_CUT_STALLS,     /* their ends, which no episode reaches, could exceed the limit */
+    DOUBT_UNBIASED_DELAY
+};
+enum rate_doubt rate_doubt_of(const struct rate *rate, struct rate_limit limit);
 
 enum rate_ruling {
     RATE_UNKNOWN, /* there is no estimate */
     RATE_TOO_HIGH,
-    RATE_TOO_LITTLE_COVERED, /* less than a week or a recording; or an objective is undecided */
+    RATE_TOO_LITTLE_COVERED, /* no leader, or a part of a recording; or an objective is undecided */
     RATE_PASSES
 };
 /* For a rate that is enough for RATE_DECIDE. */
 enum rate_ruling rate_ruling(const struct rate *rate, struct rate_limit limit);
 /* Whether the whole interval lies above the limit. That counts after any effort. */
 bool rate_is_clearly_too_high(const struct rate *rate, struct rate_limit limit);
-/* Whether the whole interval lies below the limit. */
+/* Whether it lies below the limit, and there is no doubt. */
 bool rate_is_proven(const struct rate *rate, struct rate_limit limit);
-/* Whether the value is below one a month, but counts only the false failovers after stalls,
- * while the plain runs are too short to rule out far more from packet loss or another cause. */
-bool rate_is_partial(const struct rate *rate);
 /* Whether the user's own runs, with `days` in all, have far more false failovers than the rate
  * allows. These then follow faults that the estimate omits. */
-bool rate_is_contradicted(const struct rate *rate, uint64_t count, uint64_t runs, double days);
-/* Whether faults that happen once, and count as daily, cause most of the false failovers. */
-bool rate_is_of_daily_faults(const struct rate *rate);
+bool rate_is_contradicted(const struct rate *rate, uint64_t count, double days);
+/* Whether a stall is the typical cause of its false failovers. */
+bool rate_is_of_stalls(const struct rate *rate);
 
 #endif

@@ -7,15 +7,10 @@
 #include "sim/scenario.h"
 
 #define DAY_SECONDS 86400.0
-#define RATE_DAILY_ENTRIES_MAX 63u
-
-/* All runs of one kind. */
-struct rate_runs {
-    uint64_t runs, events;
-    uint64_t count; /* of false failovers */
-    double simulated_days;
-    double days; /* with a leader, and with as many long stalls as the scenario has in that time */
-};
+constexpr size_t RATE_LEADER_SIZE = 48;
+constexpr size_t RATE_VERSION_SIZE = 24;
+/* The first rounds of an estimate learn which biases matter. Their values are only provisional. */
+constexpr uint32_t RATE_PILOT_ROUNDS = 2;
 
 /* X(NAME, word in the database): how a user can see one of the false failovers. */
 #define RATE_EXAMPLES(X)                                                                           \
@@ -36,7 +31,7 @@ enum stall_target { STALL_TARGETS(TARGET_ENUM) };
 extern const char *const stall_target_names[]; /* NULL at the end */
 
 struct rate_example {
-    /* The longest stall behind a false failover, if one line of YAML can say it. */
+    /* The typical stall or loss behind a false failover, if one line of YAML can say it. */
     sim_ns length;  /* 0: there is none */
     uint32_t fault; /* index into fault_kinds[] */
     enum stall_target target;
@@ -49,18 +44,22 @@ struct rate_example {
 
 /* All zero: there is no estimate. */
 struct rate {
-    struct rate_runs plain; /* with the stalls as written */
-    struct rate_runs extra; /* with many more long stalls */
-    /* Of plain.count: those that no long stall explains, such as those of packet loss. The extra
-     * stalls say nothing about them. */
-    uint64_t other_count;
-    bool has_other_causes; /* they are likely enough that only plain days can rule them out */
-    bool is_undisturbed;   /* nothing in the scenario can delay a heartbeat for long */
+    /* False failovers a day, under the worst leader, with the 95 % interval. All 0 if none was
+     * found; that gives no upper bound. */
+    struct estimate per_day;
+    double effective_size; /* the effective sample size */
+    uint32_t rounds;
+    uint64_t runs, events; /* in all */
+    uint64_t episodes;     /* of the stratum that has the most */
+    double days;           /* with a leader, in the nominal runs of the least covered leader */
     double recorded_days;  /* the longest recording of stalls; 0: there is none */
-    /* A bit for each of the first entries of `faults` that happens once, and counts as daily. */
-    uint64_t daily_entries;
-    uint64_t daily_count; /* the false failovers after them */
-    uint32_t daily_entry; /* behind the last of these */
+    double cut_per_day;    /* stalls that are too long for an episode, and were cut short */
+    bool has_unbiased_delay;
+    bool is_undisturbed;   /* nothing in the scenario can delay a heartbeat for long */
+    uint32_t single_stall; /* everyday_single_stall() */
+    char worst_leader[RATE_LEADER_SIZE]; /* "" unless another leader has a clearly lower rate */
+    /* Not "": a database has it from this version, whose method gave only the rate and the days. */
+    char earlier_version[RATE_VERSION_SIZE];
     struct rate_example example;
 };
 
@@ -68,27 +67,29 @@ struct rate {
 struct rate_work {
     unsigned jobs;
     bool is_quiet;
+    bool is_altered; /* the caller has changed the scenario since it was read */
 };
 
 static inline bool rate_is_known(const struct rate *rate)
 {
-    return rate->plain.runs > 0;
+    return rate->runs > 0;
 }
 
-/* Of both kinds of runs. */
-uint64_t rate_count(const struct rate *rate);
-uint64_t rate_events(const struct rate *rate);
-double rate_days(const struct rate *rate);
-/* The days that have tested every likely cause. */
-double rate_covered_days(const struct rate *rate);
+/* Whether the estimate has found a false failover. */
+static inline bool rate_has_hits(const struct rate *rate)
+{
+    return rate->per_day.value > 0;
+}
 
-/* False failovers a day, with the 95 % interval of a Poisson count. The upper end is infinite
- * without any days, and 0 if the scenario is undisturbed. */
-struct estimate rate_per_day(const struct rate *rate);
-/* The number of false failovers that would give a value as precise as this one. It is below
- * rate_count() if a few from the short plain runs make most of the value. */
-double rate_effective_count(const struct rate *rate);
-/* rate_per_day() from the plain runs alone. */
-struct estimate rate_of_plain_runs(const struct rate *rate);
+/* False if no run had a leader, or if only a part of a recording has shown nothing. */
+static inline bool rate_has_value(const struct rate *rate)
+{
+    return rate->days > 0 && (rate_has_hits(rate) || rate->days >= rate->recorded_days);
+}
+
+static inline bool rate_has_upper_end(const struct rate *rate)
+{
+    return rate->days > 0 && (rate->per_day.high > 0 || rate->is_undisturbed);
+}
 
 #endif

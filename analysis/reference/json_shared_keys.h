@@ -118,11 +118,10 @@
     {NULL, parent "false_failovers_per_day", "null if no estimate was needed, or possible"}, \
     {NULL, parent "false_failovers_per_day.value", "the estimated rate"}, \
     {NULL, parent "false_failovers_per_day.low", "lower end of its 95 % interval"}, \
-    {NULL, parent "false_failovers_per_day.high", "upper end of its 95 % interval"}, \
-    {NULL, parent "false_failovers_per_day.days", "time whose long stalls the estimate tested"}, \
-    {NULL, parent "false_failovers_per_day.plain_days", "the part with the stalls as written"}, \
-    {NULL, parent "false_failovers_per_day.repeat", "command that shows one of them, or null"}, \
-    {NULL, parent "counted_as_daily[]", "a one-time fault that the estimate repeats daily"}
+    {NULL, parent "false_failovers_per_day.high", "its upper end; null if none was found"}, \
+    {NULL, parent "false_failovers_per_day.worst_leader", "whose rate it is, if leaders differ"}, \
+    {NULL, parent "false_failovers_per_day.version", "of the program that made the estimate"}, \
+    {NULL, parent "false_failovers_per_day.repeat", "command that shows one of them, or null"}
 #define OBJECTIVE_KEYS(parent) \
     {NULL, parent "objectives[].text", "the objective, as written"}, \
     {NULL, parent "objectives[].verdict", "passed, failed, too_few_runs or not_tested"}, \

@@ -175,7 +175,7 @@ static bool look(struct series *series, enum sequence_need *need)
 /* A selected seed repeats one run, and judges no objective. */
 static bool estimate_rates(struct series *series, const struct run_request *request)
 {
-    const struct rate_work work = {request->jobs, series->progress.hidden};
+    const struct rate_work work = {request->jobs, .is_quiet = series->progress.hidden};
     for (unsigned v = 0; v < series->plan->variant_count && !request->selects_seed; v++)
         if (!objective_runs_estimate(&series->sums[v].objectives, series->sums[v].scenario,
                                      RATE_DECIDE, work, series->arena, series->failure))

@@ -7,5 +7,7 @@
 typedef void runtime_entry(void (*work)(void *context), void *context);
 /* Call it before the first run. */
 void run_use_runtime(runtime_entry *entry);
+/* Calls `work` inside that runtime, or directly if there is none. */
+void run_in_runtime(void (*work)(void *context), void *context);
 
 #endif

@@ -216,19 +216,21 @@ bool value_ranges_open(struct value_ranges *ranges, const struct scenario *s,
     return true;
 }
 
+static bool is_shorter_absence(const struct fault_spec *f, double length)
+{
+    return severity_nature(f) == NATURE_ABSENCE && (double) f->lasting.min < length;
+}
+
 void value_ranges_note_stalls(struct value_ranges *ranges, const struct scenario *s,
                               bool with_faults)
 {
     const struct value_range *main = ranges->all;
     const double longest = main->high * ranges->unit_time + (double) STALL_GRACE;
-    struct everyday e;
-    everyday_open(&e, s);
-    for (uint32_t i = 0; i < (with_faults ? e.source_count : s->hiccup_count); i++) {
-        const struct fault_spec *f = &e.sources[i].fault;
-        ranges->has_stalls
-            |= severity_nature(f) == NATURE_ABSENCE && (double) f->lasting.min < longest;
-    }
-    everyday_close(&e);
+    for (uint32_t i = 0; i < s->hiccup_count; i++)
+        ranges->has_stalls |= is_shorter_absence(&s->hiccups[i].fault, longest);
+    for (uint32_t i = 0; with_faults && i < s->fault_count; i++)
+        if (everyday_keeps_fault(s, i) || everyday_happens_once(s, i))
+            ranges->has_stalls |= is_shorter_absence(&s->faults[i], longest);
     if (ranges->count > 0 && !value_ranges_is_absurd(ranges, main->present))
         ranges->start = main->present;
 }

@@ -119,6 +119,24 @@ struct estimate estimate_poisson(uint64_t count, double time)
                              .high = poisson_end(n + 1, Z_FIXED) / time};
 }
 
+double effective_sample_size(struct weighted_sum s)
+{
+    return s.squares > 0 ? s.sum * s.sum / s.squares : 0;
+}
+
+static double weighted_end(struct weighted_sum s, double z)
+{
+    const double size = effective_sample_size(s);
+    return size > 0 ? s.sum / size * poisson_end(size, z) : 0;
+}
+
+struct estimate estimate_weighted_sum(struct weighted_sum s)
+{
+    const struct weighted_sum more
+        = {s.sum + s.largest, s.squares + s.largest * s.largest, s.largest};
+    return (struct estimate){s.sum, weighted_end(s, -Z_FIXED), .high = weighted_end(more, Z_FIXED)};
+}
+
 double poisson_upper_bound(uint64_t count)
 {
     double low = (double) count, high = 3 * (double) count + 10;

@@ -57,6 +57,17 @@ struct estimate estimate_share(uint64_t hits, uint64_t runs, double z);
 /* The rate of `count` independent events in this time, which can be 0. The result has the same bits
  * on every machine, so it can decide when to stop. */
 struct estimate estimate_poisson(uint64_t count, double time);
+
+/* A sum of independent weights, as importance sampling gives them. */
+struct weighted_sum {
+    double sum, squares, largest;
+};
+/* The sum with its gamma interval; all 0 without a weight. It has the same bits on every
+ * machine. */
+struct estimate estimate_weighted_sum(struct weighted_sum s);
+/* The number of equal weights that would give an interval as narrow (Kish 1965). */
+double effective_sample_size(struct weighted_sum s);
+
 /* The one-sided 95 % upper bound of the mean of a Poisson distribution that gave `count` events. */
 double poisson_upper_bound(uint64_t count);
 

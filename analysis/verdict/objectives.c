@@ -186,7 +186,7 @@ static bool runs_contradict_rate(const struct objective_runs *runs,
     for (size_t i = 0; row != NULL && i < row->count; i++)
         count += row->values[i].value;
     return count >= 1
-           && rate_is_contradicted(&runs->rate, (uint64_t) fmin(count, 1e15), runs->count,
+           && rate_is_contradicted(&runs->rate, (uint64_t) fmin(count, 1e15),
                                    runs->seconds / DAY_SECONDS);
 }
 
@@ -202,20 +202,31 @@ static enum objective_result judge_rate(struct arena *arena, const struct object
         v->obstacle = "no estimate of the rate is possible; see `conclave describe estimate`";
     else if (runs_contradict_rate(runs, bound)
              && !rate_is_clearly_too_high(rate, rate_limit_of_bound(bound)))
-        v->obstacle = "the runs have " RATE_OMITS_FAULTS;
+        v->obstacle = arena_format(arena, "the runs have %s", rate_omission_words(arena, rate));
+    else if (rate->is_undisturbed && rate->single_stall > 0)
+        v->obstacle = rate_single_stall_words(arena, rate);
     else if (rate->is_undisturbed)
         v->obstacle = "the scenario has no stalls and no loss; add `hiccups`";
     if (v->obstacle != NULL)
         return OBJECTIVE_NOT_TESTED;
     v->is_of_estimate = true;
-    v->samples = rate_days(rate) > 0 ? rate->plain.runs + rate->extra.runs : 0;
-    v->estimate = scaled(rate_per_day(rate), bound->per / DAY_SECONDS);
+    v->samples = rate->days > 0 ? rate->runs : 0;
+    v->estimate = scaled(rate->per_day, bound->per / DAY_SECONDS);
+    const struct rate_limit own = rate_limit_of_bound(bound);
+    if (rate_has_hits(rate) && !rate_is_below_display(rate, own))
+        v->leader_words = arena_format(arena, "%s", rate_leader_words(rate, own).text);
+    else
+        v->rate_cell = arena_format(arena, "%s", rate_cell(rate, own).text);
     enum ruling ruling = ruling_of_limit(limit, v->estimate);
-    if (ruling == RULING_PASS && bound->is_upper
-        && !rate_is_proven(rate, rate_limit_of_bound(bound)))
+    /* Without a doubt, "none found" passes any upper limit, also one of 0. */
+    if (bound->is_upper && !rate_is_clearly_too_high(rate, own))
+        ruling = rate_is_proven(rate, own) ? RULING_PASS : RULING_UNDECIDED;
+    else if (rate->days <= 0)
         ruling = RULING_UNDECIDED;
+    if (!rate_has_upper_end(rate))
+        v->estimate.high = (double) INFINITY;
     if (ruling == RULING_UNDECIDED)
-        v->obstacle = rate_lack_words(arena, rate, rate_limit_of_bound(bound));
+        v->obstacle = rate_lack_words(arena, rate, own);
     if (ruling == RULING_FAIL)
         v->repeat = runs->rate_example;
     return ruling == RULING_PASS   ? OBJECTIVE_PASS

@@ -44,6 +44,8 @@ struct objective_verdict {
     const char *obstacle; /* why it is not tested, although there may be a value; or NULL */
     bool is_of_estimate;  /* that of the rate of false failovers, and not of these runs */
     const char *repeat;   /* the command that shows one of them; or NULL */
+    const char *rate_cell; /* stands for a rate without a number, as "none found" does; or NULL */
+    const char *leader_words; /* rate_leader_words() of any other rate; or NULL */
 };
 
 struct objective_verdicts { /* of one variant, in the order of its scenario */

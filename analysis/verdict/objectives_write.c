@@ -58,6 +58,8 @@ struct phrase objective_value(const struct objective_verdict *v)
 {
     if (v->samples == 0)
         return phrase_format("-");
+    if (v->rate_cell != NULL)
+        return phrase_format("%s", v->rate_cell);
     if (v->per == 0)
         return metric_value_text(v->metric->unit, v->estimate.value, v->estimate.at_least);
     return phrase_format("%s%s", v->estimate.at_least ? "≥ " : "",
@@ -69,7 +71,7 @@ static struct phrase interval_text(const struct objective_verdict *v)
 {
     if (v->per == 0)
         return metric_interval_text(v->metric->unit, v->estimate.low, v->estimate.high);
-    if (isinf(v->estimate.high))
+    if (isinf(v->estimate.high) || v->rate_cell != NULL)
         return (struct phrase){""};
     return phrase_format("%s .. %s", rate_text(v, v->estimate.low).text,
                          rate_text(v, v->estimate.high).text);
@@ -130,7 +132,7 @@ static struct phrase basis_of(const struct objective_verdict *v)
 {
     const struct phrase runs = phrase_counted(v->runs, "run");
     if (v->is_of_estimate)
-        return phrase_format("estimated");
+        return phrase_format("estimated%s", v->leader_words != NULL ? v->leader_words : "");
     if (metric_estimate(v->metric) == ESTIMATE_QUANTILE)
         return phrase_counted(v->samples, "sample");
     return v->samples < v->runs ? phrase_format("%" PRIu64 " of %s", v->samples, runs.text) : runs;
@@ -160,12 +162,15 @@ struct check_line objective_line(struct arena *arena, const struct objective_ver
         line.value = arena_format(arena, "%s%s%s", word, *word != '\0' ? ": " : "", line.value);
         return line;
     }
-    line.value = arena_format(arena, "is %s", objective_value(v).text);
+    line.value
+        = arena_format(arena, "%s%s", v->rate_cell != NULL ? "" : "is ", objective_value(v).text);
     if (v->is_joined)
         line.value = arena_format(arena, "%s %s", v->metric->name, line.value);
     if (*interval_text(v).text != '\0')
         line.value
             = arena_format(arena, "%s (95 %% interval %s)", line.value, interval_text(v).text);
+    if (v->leader_words != NULL)
+        line.value = arena_format(arena, "%s%s", line.value, v->leader_words);
     line.details = arena_format(arena, "%s%s", word, caveat_of(v).text);
     line.details += strspn(line.details, "; ");
     if (v->repeat != NULL)

@@ -3,8 +3,9 @@
 #include <stddef.h>
 
 #include "sim/assert.h"
-#include "sim/base/distribution_tail.h"
 #include "sim/base/fixed.h"
+#include "sim/base/gamma.h"
+#include "sim/base/quantile.h"
 
 #define LN2 INT64_C(2977044472) /* with 32 fraction bits */
 
@@ -149,9 +150,9 @@ static sim_ns weibull_of(const struct distribution *d, uint64_t word)
 }
 
 /* Sigma is for powers of e, but fixed_scale() uses powers of 2. */
-static sim_ns lognormal_of(const struct distribution *d, uint64_t word)
+static sim_ns lognormal_at(const struct distribution *d, int64_t deviate)
 {
-    return fixed_scale(d->a, fixed_divide(fixed_multiply(d->b, fixed_normal(word)), LN2));
+    return fixed_scale(d->a, fixed_divide(fixed_multiply(d->b, deviate), LN2));
 }
 
 static sim_ns pareto_of(const struct distribution *d, uint64_t word)
@@ -194,12 +195,10 @@ static sim_ns draw_gamma(const struct distribution *d, struct rng *r)
     return fixed_scale(fixed_multiply(d->a, one_more), -power);
 }
 
-static sim_ns draw_empirical(const struct distribution *d, struct rng *r)
+static sim_ns empirical_of(const struct distribution *d, uint64_t word)
 {
-    sim_assert(d->table_count > 0);
-    if (d->table_count == 1)
-        return d->table[0];
-    rng_word position = (rng_word) rng_next(r) * (d->table_count - 1);
+    sim_assert(d->table_count > 1);
+    rng_word position = (rng_word) word * (d->table_count - 1);
     uint32_t below = (uint32_t) (position >> 64);
     sim_assert(below + 1 < d->table_count);
     int64_t within = (int64_t) ((uint64_t) position >> 32);
@@ -216,7 +215,7 @@ static sim_ns draw(const struct distribution *d, struct rng *r)
     case DISTRIBUTION_NORMAL:
         return draw_normal(d, r);
     case DISTRIBUTION_LOGNORMAL:
-        return lognormal_of(d, rng_next(r));
+        return lognormal_at(d, fixed_normal(rng_next(r)));
     case DISTRIBUTION_EXPONENTIAL:
         return exponential_of(d, rng_next(r));
     case DISTRIBUTION_PARETO:
@@ -226,7 +225,7 @@ static sim_ns draw(const struct distribution *d, struct rng *r)
     case DISTRIBUTION_GAMMA:
         return draw_gamma(d, r);
     case DISTRIBUTION_EMPIRICAL:
-        return draw_empirical(d, r);
+        return d->table_count == 1 ? d->table[0] : empirical_of(d, rng_next(r));
     case DISTRIBUTION_KIND_COUNT:
         break;
     }
@@ -243,28 +242,59 @@ sim_ns distribution_draw(const struct distribution *d, struct rng *r)
     return held(draw(d, r));
 }
 
-/* With these kinds, the lower half of the words gives the draws above the median, the longest
- * first. */
-static sim_ns (*const of_word[DISTRIBUTION_KIND_COUNT])(const struct distribution *, uint64_t) = {
-    [DISTRIBUTION_LOGNORMAL] = lognormal_of,
-    [DISTRIBUTION_EXPONENTIAL] = exponential_of,
-    [DISTRIBUTION_PARETO] = pareto_of,
-    [DISTRIBUTION_WEIBULL] = weibull_of,
-};
-
-uint64_t distribution_tail_words(const struct distribution *d, sim_ns length)
+/* The standard normal deviate that this share of all exceed, in parts of 2^64. */
+static int64_t normal_quantile_of(uint64_t tail)
 {
-    uint64_t low = 0, high = UINT64_MAX / 2;
-    if (of_word[d->kind] == NULL || of_word[d->kind](d, high) >= length)
-        return UINT64_MAX;
-    while (low < high) {
-        const uint64_t middle = low + (high - low) / 2;
-        if (of_word[d->kind](d, middle) > length)
-            low = middle + 1;
-        else
-            high = middle;
+    const uint64_t smaller = tail >> 63 ? ~tail : tail;
+    const int64_t z = fixed_normal(smaller > QUANTILE_TAIL_MIN ? smaller : QUANTILE_TAIL_MIN);
+    return tail >> 63 ? -z : z;
+}
+
+static sim_ns normal_of(const struct distribution *d, uint64_t tail)
+{
+    return sim_add(d->a, fixed_multiply(d->b, normal_quantile_of(tail)));
+}
+
+/* Values below 0 are drawn again, so `tail` is a share of the others. */
+static sim_ns quantile_of_normal(const struct distribution *d, uint64_t tail)
+{
+    uint64_t accepted = 0;
+    for (uint64_t bit = UINT64_C(1) << 63; bit > UINT32_MAX; bit >>= 1)
+        if (normal_of(d, accepted | bit) >= 0)
+            accepted |= bit;
+    return normal_of(d, (uint64_t) ((rng_word) tail * accepted >> 64));
+}
+
+static sim_ns quantile(const struct distribution *d, uint64_t tail)
+{
+    switch ((enum distribution_kind) d->kind) {
+    case DISTRIBUTION_CONSTANT:
+        return d->a;
+    case DISTRIBUTION_UNIFORM:
+        return d->b - (sim_ns) ((rng_word) tail * ((uint64_t) (d->b - d->a) + 1) >> 64);
+    case DISTRIBUTION_NORMAL:
+        return quantile_of_normal(d, tail);
+    case DISTRIBUTION_LOGNORMAL:
+        return lognormal_at(d, normal_quantile_of(tail));
+    case DISTRIBUTION_EXPONENTIAL:
+        return exponential_of(d, tail);
+    case DISTRIBUTION_PARETO:
+        return pareto_of(d, tail);
+    case DISTRIBUTION_WEIBULL:
+        return weibull_of(d, tail);
+    case DISTRIBUTION_GAMMA:
+        return fixed_scale(d->a, gamma_log2_quantile(d->b, tail));
+    case DISTRIBUTION_EMPIRICAL:
+        return d->table_count == 1 ? d->table[0] : empirical_of(d, ~tail);
+    case DISTRIBUTION_KIND_COUNT:
+        break;
     }
-    return high;
+    sim_unreachable();
+}
+
+sim_ns distribution_quantile(const struct distribution *d, uint64_t tail)
+{
+    return held(quantile(d, tail > QUANTILE_TAIL_MIN ? tail : QUANTILE_TAIL_MIN));
 }
 
 /* The quantile 1 - 10^-6. It lies 4.7534 standard deviations above the mean of a normal

@@ -69,6 +69,6 @@ for old in "$root"/tests/data/databases/*/sweep.db; do
         rows $file | cmp - expected
         gives $file 'DELETE FROM run WHERE id = (SELECT max(id) FROM run); PRAGMA integrity_check; PRAGMA user_version;
             SELECT count(*) FROM conclave_candidacy WHERE run_id NOT IN (SELECT id FROM run);
-            SELECT count(*) FROM conclave_split_brain WHERE run_id NOT IN (SELECT id FROM run)' $'ok\n14\n0\n0'
+            SELECT count(*) FROM conclave_split_brain WHERE run_id NOT IN (SELECT id FROM run)' $'ok\n15\n0\n0'
     done
 done

@@ -28,7 +28,7 @@ for case in "${cases[@]}"; do
     accepted=none
     for timeout in "${grid[@]}"; do
         ends_with 0 tune s.yaml --set "failure_timeout=$timeout" --vary "failure_timeout=$timeout..$((${timeout%ms} + 1))ms" --json
-        holds "j ->> '\$.candidates[0].now' AND j ->> '\$.candidates[0].false_failovers_per_day.days' > 0"
+        holds "j ->> '\$.candidates[0].now' AND j ->> '\$.candidates[0].false_failovers_per_day.value' >= 0"
         if [ "$(json 'candidates[0].allowed')" = 1 ] && [ "$(json ruling)" != cannot_tell ]; then accepted=$timeout; break; fi
     done
     [ "$chosen" = "failure_timeout=$accepted" ] || fail "case $case: \`sweep\` chooses $chosen, but \`tune\` accepts $accepted first"

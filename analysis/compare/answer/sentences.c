@@ -173,9 +173,11 @@ static void tell_choice(const struct telling *t, uint32_t choice)
     const struct entrant *own = &t->entrants[choice];
     v->sentence = TEXT("Choose %s.", telling_name(t, choice, true));
     if (v->too_short == choice)
-        v->sentence = TEXT("Choose %s, but its timeout of %s is too short: %s.",
-                           telling_name(t, choice, true), telling_timeout(t, choice),
-                           rate_words_with_noun(&v->facts[choice].rate).text);
+        v->sentence = TEXT(
+            "Choose %s, but its timeout of %s is too short: %s.", telling_name(t, choice, true),
+            telling_timeout(t, choice),
+            rate_words_with_noun(&v->facts[choice].rate, v->checks.objectives[choice].rate_limit)
+                .text);
     else if (v->failover != NULL)
         v->sentence = TEXT("%s A failover takes %s (median).", v->sentence, v->failover);
     telling_add_detail(t, about_rivals(t, choice));
@@ -270,13 +272,17 @@ static struct refusal refuse_undisturbed(const struct telling *t, uint32_t group
                                 how_to_equalize(t, group)};
     const bool is_left = has_rival(t, group, OUT_UNSAFE) && !has_rival(t, group, OUT_NOT);
     const char *only = is_left ? TEXT("only %s passes, but ", name) : "";
-    if (rate_is_known(&t->verdict->facts[group].rate)
-        && !t->verdict->facts[group].rate.is_undisturbed)
+    const struct rate *rate = &t->verdict->facts[group].rate;
+    const struct rate_limit limit = t->verdict->checks.objectives[group].rate_limit;
+    if (rate->is_undisturbed && rate->single_stall > 0)
+        return (struct refusal){
+            TEXT("%sthe rate of false failovers counts only what recurs", only),
+            TEXT("%s, or ask `conclave tune`.", rate_single_stall_words(t->arena, rate))};
+    if (rate_is_known(rate) && !rate->is_undisturbed)
         return (struct refusal){TEXT("%sthe sweep has no timeout that is too short for %s", only,
                                      is_left ? "it" : name),
                                 TEXT("False failovers at %s: %s. Add shorter timeouts.",
-                                     telling_timeout(t, group),
-                                     rate_words(&t->verdict->facts[group].rate).text)};
+                                     telling_timeout(t, group), rate_words(rate, limit).text)};
     if (t->verdict->facts[group].false_failover_runs > 0)
         return (struct refusal){
             TEXT("no stall disturbed %s, even at %s, and its false failovers follow a failure",
@@ -516,6 +522,7 @@ void sentences_answer(struct arena *arena, const struct run_groups *groups,
     else
         tell_refusal(t, (struct refusal){"the variants differ in their conditions",
                                          "To choose, vary a setting under equal conditions."});
+    tell_version_of_rates(t);
     if (groups->count == 1)
         return;
     if (o->choice == GROUP_NONE && (o->condition_count == 1 || is_grid))

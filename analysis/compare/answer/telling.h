@@ -45,6 +45,8 @@ const char *telling_timeout(const struct telling *t, uint32_t group);
 void tell_rate_of_choice(const struct telling *t, uint32_t choice);
 /* Adds what the estimate leaves open about the best variants of all conditions. */
 void tell_doubts_about_rates(const struct telling *t);
+/* Says so if an earlier version has made one of the rates. */
+void tell_version_of_rates(const struct telling *t);
 /* `group` has the longest timeout of its family. */
 struct refusal refuse_short_timeout(const struct telling *t, uint32_t group);
 struct refusal refuse_uncovered(const struct telling *t, uint32_t group);

@@ -28,28 +28,31 @@ static const char *about_omitted_faults(const struct telling *t)
 {
     uint64_t affected = 0, all = 0;
     unsigned offered = 0;
+    const struct rate *contradicted = NULL;
     for (uint32_t i = 0; i < t->groups->count; i++) {
         if (!is_offered(t, i))
             continue;
         const struct incidence *own = &t->verdict->sums[i].false_failovers;
         const uint64_t runs = t->groups->groups[i].runs;
         const double days = (double) runs * t->all->all[i].traits.duration / DAY_SECONDS;
-        if (rate_is_contradicted(rate_of(t, i), own->count, runs, days))
+        if (rate_is_contradicted(rate_of(t, i), own->count, days)) {
             affected += own->runs;
+            contradicted = rate_of(t, i);
+        }
         all += runs;
         offered++;
     }
     if (affected == 0)
         return NULL;
-    return TEXT("But %s of %s%s also had " RATE_OMITS_FAULTS ". Ask `conclave why`.",
-                phrase_count(affected).text, phrase_counted(all, "run").text,
-                offered > 1 ? " of the best variants" : "");
+    return TEXT("But %s of %s%s also had %s. Ask `conclave why`.", phrase_count(affected).text,
+                phrase_counted(all, "run").text, offered > 1 ? " of the best variants" : "",
+                rate_omission_words(t->arena, contradicted));
 }
 
 void tell_doubts_about_rates(const struct telling *t)
 {
     const char *doubt = NULL, *span = NULL;
-    double highest = 0;
+    double highest = -1;
     if (!t->verdict->has_rates)
         return;
     for (uint32_t i = 0; i < t->groups->count; i++) {
@@ -57,9 +60,9 @@ void tell_doubts_about_rates(const struct telling *t)
             continue;
         const struct rate *rate = rate_of(t, i);
         const char *own = rate_doubt(t->arena, rate, limit_of(t, i));
-        if (own != NULL && rate_per_day(rate).high > highest) {
+        if (own != NULL && rate->per_day.high > highest) {
             doubt = own;
-            highest = rate_per_day(rate).high;
+            highest = rate->per_day.high;
         }
         if (span == NULL)
             span = rate_span(t->arena, rate);
@@ -67,6 +70,14 @@ void tell_doubts_about_rates(const struct telling *t)
     telling_add_detail(t, doubt);
     telling_add_detail(t, span);
     telling_add_detail(t, about_omitted_faults(t));
+}
+
+void tell_version_of_rates(const struct telling *t)
+{
+    const char *note = NULL;
+    for (uint32_t i = 0; i < t->groups->count && note == NULL; i++)
+        note = rate_version_note(t->arena, rate_of(t, i));
+    telling_add_detail(t, note);
 }
 
 void tell_rate_of_choice(const struct telling *t, uint32_t choice)
@@ -81,14 +92,13 @@ void tell_rate_of_choice(const struct telling *t, uint32_t choice)
     }
     if (!t->verdict->has_rates || !rate_is_known(rate))
         return;
-    const char *below = shorter == GROUP_NONE ? "The"
-                                              : TEXT("%s has %s; the", telling_timeout(t, shorter),
-                                                     rate_words(rate_of(t, shorter)).text);
-    telling_add_detail(
-        t, TEXT("False failovers: %s. %s limit is %s.", rate_words(rate).text, below, limit.text));
+    const char *below = shorter == GROUP_NONE
+                            ? "The"
+                            : TEXT("%s has %s; the", telling_timeout(t, shorter),
+                                   rate_words(rate_of(t, shorter), limit_of(t, choice)).text);
+    telling_add_detail(t, TEXT("False failovers: %s. %s limit is %s.",
+                               rate_words(rate, limit_of(t, choice)).text, below, limit.text));
     tell_doubts_about_rates(t);
-    if (shorter != GROUP_NONE)
-        telling_add_detail(t, rate_daily_note(t->arena, rate_of(t, shorter)));
 }
 
 /* The longest timeout of the family that is shorter by LONGER_FACTOR; or GROUP_NONE. */
@@ -104,14 +114,11 @@ static const char *hint_for_short_timeout(const struct telling *t, uint32_t grou
 {
     const uint32_t before = clearly_shorter(t, group);
     const struct rate *rate = rate_of(t, group);
-    if (rate_is_of_daily_faults(rate))
-        return rate_daily_note(t->arena, rate);
     /* No timeout keeps a node that returns from an isolation from deposing the leader. */
     const bool persists
         = before != GROUP_NONE
-          && rate_per_day(rate).value > PERSISTING_SHARE * rate_per_day(rate_of(t, before)).value;
-    if (t->all->all[group].traits.loses_datagrams
-        && (rate->other_count > 0 || rate->extra.runs == 0))
+          && rate->per_day.value > PERSISTING_SHARE * rate_of(t, before)->per_day.value;
+    if (t->all->all[group].traits.loses_datagrams && !rate_is_of_stalls(rate))
         return "With lost datagrams, the number of heartbeats in a timeout counts. Set a fixed "
                "heartbeat "
                "and add longer timeouts, or ask `conclave tune`.";
@@ -123,8 +130,8 @@ struct refusal refuse_short_timeout(const struct telling *t, uint32_t group)
 {
     return (struct refusal){
         TEXT("%s still has %s at %s; the limit is %s", telling_name(t, group, false),
-             rate_words_with_noun(rate_of(t, group)).text, telling_timeout(t, group),
-             rate_limit_words(limit_of(t, group)).text),
+             rate_words_with_noun(rate_of(t, group), limit_of(t, group)).text,
+             telling_timeout(t, group), rate_limit_words(limit_of(t, group)).text),
         hint_for_short_timeout(t, group)};
 }
 
@@ -136,8 +143,10 @@ struct refusal refuse_uncovered(const struct telling *t, uint32_t group)
             "the rate of false failovers decides the timeout, and these runs allow no estimate of "
             "it",
             "It needs all shards of a sweep without `draw`, `steps` or --program."};
-    return (struct refusal){TEXT("for %s at %s, %s", telling_name(t, group, false),
-                                 telling_timeout(t, group),
-                                 rate_lack_words(t->arena, rate, limit_of(t, group))),
-                            "With fewer nodes or messages, its budget of events shows more."};
+    return (struct refusal){
+        TEXT("for %s at %s, %s", telling_name(t, group, false), telling_timeout(t, group),
+             rate_lack_words(t->arena, rate, limit_of(t, group))),
+        rate->days > 0
+            ? "With a shorter recording or fewer messages, its budget of events suffices."
+            : "Ask `conclave why`."};
 }

@@ -73,8 +73,9 @@ static void describe_false_failovers(const struct overview *o, uint32_t group,
     const struct rate *rate = &o->verdict->facts[group].rate;
     if (!o->verdict->has_rates || !rate_is_known(rate))
         return;
-    cell->value = arena_format(o->arena, "%s", rate_cell(rate).text);
-    cell->order = rate_per_day(rate).value;
+    cell->value = arena_format(o->arena, "%s",
+                               rate_cell(rate, o->verdict->checks.objectives[0].rate_limit).text);
+    cell->order = rate->per_day.value;
     cell->remarks = 0;
 }
 

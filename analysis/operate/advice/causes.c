@@ -28,17 +28,6 @@ static void omit(const void *context, struct scenario *scenario)
     faults_remove(&o->adviser->faults, o->bits, scenario, &o->adviser->table.arena);
 }
 
-/* The false failovers a day that can remain. An estimate without some faults is rough, and can see
- * none by chance. So its upper end counts, unless it lacks the long stalls that cause them. */
-static double rate_left(const struct rate *whole, const struct rate *left)
-{
-    if (!rate_is_known(left)) /* a calm scenario needs no runs */
-        return 0;
-    const bool follows_stalls = whole->extra.runs > 0 && 2 * whole->other_count < rate_count(whole);
-    return follows_stalls && left->extra.runs == 0 ? rate_per_day(left).value
-                                                   : rate_per_day(left).high;
-}
-
 static bool run_without(struct omissions *x, uint8_t bits, bool is_fresh)
 {
     struct advice_table *t = &x->adviser->table;
@@ -56,12 +45,7 @@ static bool run_without(struct omissions *x, uint8_t bits, bool is_fresh)
                                  x->failure,
                                  omit,
                                  &(struct omission){x->adviser, bits}};
-    if (!column->measure(&job, column))
-        return false;
-    if (x->column == COLUMN_RATE)
-        job.cell->counts[SYMPTOM_FALSE_FAILOVERS].amount
-            = rate_left(&t->present->pace.rate, &pace.rate);
-    return true;
+    return column->measure(&job, column);
 }
 
 static bool is_evident(const struct cell *cell, unsigned symptom)

@@ -228,8 +228,7 @@ double adviser_downtime(const struct adviser *a, const struct candidate_values *
 
 double values_changes(const struct candidate_values *values)
 {
-    const struct rate *rate = &values->candidate->pace.rate;
-    const double per_day = rate_count(rate) > 0 ? rate_per_day(rate).value : 0;
+    const double per_day = values->candidate->pace.rate.per_day.value;
     return values->year.changes + per_day * YEAR_SECONDS / DAY_SECONDS;
 }
 

@@ -40,7 +40,7 @@ static void put_values(struct json *j, const struct adviser *a, const struct can
     json_unsigned(j, "crashes", f->is_measured ? f->crash.problems.runs : 0);
     rate_put(j, rate, f->candidate == a->table.present ? a->example : NULL);
     if (rate->recorded_days > 0)
-        json_bool(j, "rides_out_recording", rate_count(rate) == 0);
+        json_bool(j, "rides_out_recording", !rate_has_hits(rate));
     put_value(j, f, "lost_time_per_year", values_lost_time(f));
     put_value(j, f, "leader_changes_per_year", values_changes(f));
     put_value(j, f, "outage_p50", lengths_quantile(&y->outages, 0.5).value);

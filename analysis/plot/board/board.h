@@ -67,6 +67,7 @@ struct board_panel {
     struct board_range range;
     struct board_point *overlay;
     unsigned overlay_count;
+    double period_days; /* of PANEL_RATE: as in struct rate_limit */
 };
 
 struct board_series {

@@ -46,7 +46,7 @@ static double place_of(const struct facet *f, unsigned series, unsigned x)
 /* A rate of 0 lies at the first tick. */
 static double height_of(const struct facet *f, double value)
 {
-    return f->panel->kind == PANEL_RATE ? fmax(value, f->y.ticks->at) : value;
+    return f->panel->kind == PANEL_RATE ? ruler_rate_at(&f->y, value) : value;
 }
 
 /* Any other logarithmic axis has no place for 0. */
@@ -349,7 +349,7 @@ static void plot_series(const struct facet *f, unsigned series)
     bool is_unsafe = false;
     for (unsigned x = 0; x < b->x_count; x++)
         is_unsafe |= b->hazards[board_index(b, f->index, series, x)].name != NULL;
-    /* "None seen" is no value of the scale, so no line leads there. */
+    /* The lowest tick is no value of the scale, so no line leads there. */
     const bool is_rate = f->panel->kind == PANEL_RATE;
     const struct phrase of_rates
         = phrase_format(" using 1:($2 > %.9g ? $2 : NaN)", 1.001 * f->y.ticks->at);

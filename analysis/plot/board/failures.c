@@ -244,6 +244,20 @@ void failures_count(struct board_reading *r)
 
 /* ---- The rate of false failovers ------------------------------------------------------------- */
 
+static void take_rate(const struct board_reading *r, struct board_cell *cell, struct rate rate,
+                      struct rate_limit limit)
+{
+    cell->state = CELL_VALUE;
+    cell->runs = (unsigned) rate.runs;
+    cell->value = rate.per_day.value;
+    cell->low = rate.per_day.low;
+    cell->high = rate.per_day.high;
+    cell->has_interval = rate_has_upper_end(&rate);
+    rate.worst_leader[0] = '\0'; /* a label has no room for it */
+    if (!rate_is_below_display(&rate, limit) || !r->board->has_curves)
+        cell->text = chart_words(r->chart, "%s", rate_words(&rate, limit).text);
+}
+
 struct board_panel failures_rates(const struct board_reading *r, const struct verdict *v)
 {
     const unsigned count = board_cell_count(r->board);
@@ -252,7 +266,8 @@ struct board_panel failures_rates(const struct board_reading *r, const struct ve
                                 "estimated, 95\u00a0% CI",
                                 .cells = arena_array(&r->chart->arena, count, sizeof *panel.cells),
                                 .name = "false failovers per day",
-                                .is_logarithmic = true};
+                                .is_logarithmic = true,
+                                .period_days = v->checks.objectives[0].rate_limit.period_days};
     for (unsigned at = 0; at < count; at++) {
         struct board_cell *cell = &panel.cells[at];
         *cell = absent_cell;
@@ -265,21 +280,9 @@ struct board_panel failures_rates(const struct board_reading *r, const struct ve
         cell->limit_style = "linecolor rgb needless_colour linewidth 1 dashtype solid";
         if (!(rate_is_known(rate) || rate->is_undisturbed) || caveats_never_led(r->caveats[at]))
             continue;
-        const struct estimate e = rate_per_day(rate);
-        if (!isfinite(e.high))
-            continue;
-        cell->state = CELL_VALUE;
-        cell->value = e.value;
-        cell->low = e.low;
-        cell->high = e.high;
-        cell->has_interval = true;
-        cell->runs = (unsigned) (rate->plain.runs + rate->extra.runs);
-        if (e.value > 0)
-            cell->text = chart_words(r->chart, "%s", rate_words(rate).text);
-        else if (!r->board->has_curves)
-            cell->text = "none seen";
+        if (rate_has_value(rate))
+            take_rate(r, cell, *rate, v->checks.objectives[0].rate_limit);
     }
-    chart_note(r->chart, "The rate of false failovers is an estimate from further runs. Where they "
-                         "had none, the whisker ends at the rate that they rule out.");
+    chart_note(r->chart, "The rate of false failovers is an estimate from further runs.");
     return panel;
 }

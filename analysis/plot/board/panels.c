@@ -124,7 +124,7 @@ static bool shows_rates(const struct board_reading *r)
     if (r->board->divides_variants || !v->has_rates)
         return false;
     for (uint32_t i = 0; i < v->count; i++)
-        if (rate_count(&v->facts[i].rate) > 0)
+        if (rate_has_hits(&v->facts[i].rate))
             return true;
     return false;
 }

@@ -158,7 +158,7 @@ double rows_usual_width(const struct board *b)
 /* A rate of 0 lies at the first tick. */
 static double drawn_value(const struct column *c, double value)
 {
-    return c->panel->kind == PANEL_RATE ? fmax(value, c->ruler.ticks->at) : value;
+    return c->panel->kind == PANEL_RATE ? ruler_rate_at(&c->ruler, value) : value;
 }
 
 static double place_of(const struct column *c, double value)
@@ -183,7 +183,8 @@ static void name_only_limit(const struct board *b, struct column *c)
     c->ruler.ticks->label = phrase_format("%s", "");
     c->ruler.count = 1;
     for (unsigned at = 0; at < board_cell_count(b) && c->ruler.count == 1; at++) {
-        const struct rate_limit limit = {.per_day = c->panel->cells[at].limit};
+        const struct rate_limit limit
+            = {.per_day = c->panel->cells[at].limit, .period_days = c->panel->period_days};
         if (ruler_holds(&c->ruler, limit.per_day))
             c->ruler.ticks[c->ruler.count++] = (struct tick){
                 limit.per_day, phrase_format("limit: %s", rate_limit_words(limit).text)};

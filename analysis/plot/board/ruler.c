@@ -2,6 +2,8 @@
 
 #include <math.h>
 
+#include "analysis/rate/words.h"
+
 #define SLACK 1e-9     /* for the rounding of a value that lies on a tick */
 #define END_FACTOR 2.5 /* the ends of a logarithmic scale lie at most so far from the data */
 #define END_ROOM 0.6   /* of a step, between the tick at an end and the next one */
@@ -12,7 +14,8 @@ static void add_cell(struct extent *e, const struct board *b, const struct board
 {
     const struct board_cell *cell = &p->cells[at];
     extent_add(e, cell->limit, NAN, NAN);
-    extent_add(e, cell->value, NAN, cell->high);
+    if (p->kind != PANEL_RATE || cell->value >= rate_display_floor(cell->limit))
+        extent_add(e, cell->value, NAN, cell->high);
     if (p->kind == PANEL_METRIC && p->is_logarithmic && cell->value > 0)
         extent_add(e, fmax(cell->low, cell->value / SCALE_BAR_SPAN), NAN, NAN);
     if (p->adds_split_brain && b->hazards[at].time > 0)
@@ -179,7 +182,8 @@ struct ruler ruler_around(enum metric_unit unit, bool is_logarithmic, const stru
     return linear(unit, 0, high > 0 ? high : 1, steps);
 }
 
-/* False failovers a day. The first tick stands for 0, well below the least rate and the limit. */
+/* False failovers a day. The first tick stands for all rates that tables give only as a bound,
+ * and for none. It lies well below the least other rate and the limit. */
 static struct ruler of_rates(const struct extent *e)
 {
     static const struct tick periods[] = {{1 / 365.0, {"1 a year"}},
@@ -190,7 +194,7 @@ static struct ruler of_rates(const struct extent *e)
     const double least = fmin(e->least_positive, 1 / 30.0);
     const double zero = least / RATE_ZERO_GAP;
     struct ruler r = {zero / 4, 3 * fmax(e->most, 1), .is_logarithmic = true};
-    r.ticks[r.count++] = (struct tick){zero, {"none seen"}};
+    r.ticks[r.count++] = (struct tick){zero, {"under 1 a year"}};
     for (size_t i = 0; i < sizeof periods / sizeof *periods; i++)
         if (periods[i].at >= least && periods[i].at <= r.to)
             r.ticks[r.count++] = periods[i];
@@ -220,6 +224,11 @@ double ruler_place(const struct ruler *r, double value)
     if (r->is_logarithmic)
         return log(value / r->from) / log(r->to / r->from);
     return (value - r->from) / (r->to - r->from);
+}
+
+double ruler_rate_at(const struct ruler *r, double per_day)
+{
+    return per_day < rate_display_floor(RATE_ZERO_GAP * r->ticks->at) ? r->ticks->at : per_day;
 }
 
 bool ruler_holds(const struct ruler *r, double value)

@@ -29,6 +29,8 @@ struct ruler ruler_make(const struct board_panel *p, const struct extent *e, uns
 /* 0 at `from`, and 1 at `to`. */
 double ruler_place(const struct ruler *r, double value);
 double ruler_value(const struct ruler *r, double place);
+/* Where a rate of false failovers stands on its ruler. */
+double ruler_rate_at(const struct ruler *r, double per_day);
 bool ruler_holds(const struct ruler *r, double value);
 /* The nearest value that it holds. */
 double ruler_clip(const struct ruler *r, double value);

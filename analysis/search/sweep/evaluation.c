@@ -74,7 +74,8 @@ bool sweep_read_groups(struct sweep *s, struct database *d, struct run_groups *g
                        struct failure *failure)
 {
     const unsigned jobs = s->request->pool.jobs;
-    database_rates(d)->work = (struct rate_work){jobs > 0 ? jobs : 1, s->request->quiet};
+    database_rates(d)->work
+        = (struct rate_work){jobs > 0 ? jobs : 1, .is_quiet = s->request->quiet};
     if (s->kept == 0)
         return groups_read(d, NULL, groups, failure);
     const char **wanted = arena_array(&s->arena, s->plan->variant_count + 1, sizeof *wanted);

@@ -8,7 +8,7 @@
 static bool is_drawn_stall(const struct scenario *s, uint32_t spec, const struct fault_spec *fault)
 {
     const struct hiccup_source *h = scenario_hiccup(s, spec);
-    const bool is_measured = h != NULL && h->recording != NULL && !h->recording->is_drawn;
+    const bool is_measured = h != NULL && h->recording != NULL;
     const bool stalls
         = (fault_kinds[fault->kind]->effects & (FAULT_PAUSES | FAULT_STALLS | FAULT_CUTS)) != 0;
     const bool recurs = fault->recurring && fault->when == NULL;

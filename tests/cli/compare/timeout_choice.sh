@@ -16,7 +16,7 @@ faults: [{at: 30s..40s, for: 1m, crash: leader}]
 YAML
 sweep() { ends_with "${status:-0}" sweep s.yaml --runs 3 --db "$1" --replace --json "${@:2}"; }
 timeouts=(--vary 'failure_timeout=1s,2s,4s')
-rates() { sqlite3 "$1" 'SELECT per_day, high_per_day, plain_events, extra_events FROM conclave_rate ORDER BY run_id'; }
+rates() { sqlite3 "$1" 'SELECT per_day, high_per_day, estimate_events FROM conclave_rate ORDER BY run_id'; }
 
 # ---- The sweep stores the rates, although none of its own runs has a false failover ----
 sweep s.db "${timeouts[@]}"
@@ -31,7 +31,7 @@ says 'the leader was paused'
 
 # ---- Other commands read them, and do not simulate ----
 cp s.db edited.db
-sqlite3 edited.db 'UPDATE conclave_rate SET extra_count = 1000000 WHERE run_id = 4'
+sqlite3 edited.db 'UPDATE conclave_rate SET per_day = 9, low_per_day = 8, high_per_day = 10, effective_sample_size = 99 WHERE run_id = 4'
 ends_with 0 compare edited.db --json
 is '[0].choice' failure_timeout=4s
 
@@ -139,18 +139,18 @@ says 'the leader was paused'
 rivals=(--vary 'raft.pre_vote=true,false' --seeds 1..20 --set 'faults=[{at: 30s, for: 20s, isolate: follower}]')
 ends_with 0 sweep s.yaml --db rivals.db --json "${rivals[@]}"
 is choice raft.pre_vote=true && says 'is too short'
-[ "$(sqlite3 rivals.db 'SELECT count(*), max(plain_events + extra_events) <= 5000000 FROM conclave_rate')" = '1|1' ] || fail "too many events"
+[ "$(sqlite3 rivals.db 'SELECT count(*), max(estimate_events) <= 5000000 FROM conclave_rate')" = '1|1' ] || fail "too many events"
 ends_with 0 sweep s.yaml --db longer.db --json "${rivals[@]}" --set failure_timeout=2s
 is choice raft.pre_vote=true && omits 'too short'
 
-# ---- A stall that happens once counts as daily, but only for the timeout ----
+# ---- A stall that happens once chooses no timeout ----
 once=(--set 'hiccups=[]' --set 'faults=[{at: 30s, for: 1.5s, pause: leader}]')
 sweep once.db "${timeouts[@]}" "${once[@]}"
-is choice failure_timeout=2s && is 'variants[0].counted_as_daily[0]' faults.0
+is no_choice undisturbed && says '`faults.0` happens once; give it `every`' && omits 'nothing disturbed'
 ends_with 0 sweep s.yaml --runs 5 --db marks.db --vary raft.pre_vote=true,false "${once[@]}"
 omits 'false +failovers' '~'
 
-# ---- Extra stalls say nothing about other causes ----
+# ---- Each cause that recurs counts, and the runs reveal one that does not ----
 cat >other.yaml <<'YAML'
 algorithm: raft
 failure_timeout: 5s
@@ -165,28 +165,17 @@ judged() { # verdict, then options
 }
 judged passed
 judged failed --set 'faults=[{every: 3d, for: 1m, isolate: follower}]'
-judged failed --set 'faults=[{at: 1m, loss: 80%}, {at: 3m, loss: 0%}]'
+judged failed --set 'faults=[{at: 1m, loss: 80%}]'
+judged not_tested --set 'faults=[{at: 1m, loss: 80%}, {at: 3m, loss: 0%}]'
 judged not_tested --set 'faults=[{at: 30s, for: 1m, isolate: follower}]'
-ends_with 0 sweep other.yaml --set 'objectives=[]' --set network.loss=5% --vary failure_timeout=20s,40s --runs 2 --json
-holds "j ->> '\$.variants[1].false_failovers_per_day.high' * (j ->> '\$.variants[1].false_failovers_per_day.plain_days') > 3"
-
-# ---- Plain runs end after four days, unless such causes are likely ----
-rare=(--set 'objectives=[false_failovers < 1/year]' --set 'hiccups.0.every=exponential(1m)' --runs 1 --replace --db rare.db)
-ends_with 0 sweep other.yaml "${rare[@]}"
-[ "$(sqlite3 rare.db 'SELECT plain_days >= 4 AND 2 * plain_events < extra_events FROM conclave_rate')" = 1 ] || fail "too many plain runs"
-
-# ---- Plain runs are shorter only beside a low rate ----
-ends_with 0 sweep other.yaml --set 'objectives=[]' --set 'hiccups.0.every=exponential(1m)' --vary failure_timeout=2s,4s,5s --runs 1 --db short.db
-shares=$(sqlite3 short.db 'SELECT per_day > 0.25, plain_events > 0.75 * extra_events FROM conclave_rate ORDER BY run_id' | sed -n '1p;$p' | xargs)
-[ "$shares" = '1|1 0|0' ] || fail "the plain runs have the wrong length: $shares"
 
 # ---- The length of a run does not change the rate of an episode ----
-judged failed --set 'faults=[{at: 1m, for: 5m, loss: 70%}]'
+judged failed --set 'faults=[{at: 1m, every: 1d, for: 5m, loss: 70%}]'
 rate=$(json 'scenarios[0].objectives[0].estimate')
-judged failed --set 'faults=[{at: 1m, for: 5m, loss: 70%}]' --set duration=10m
+judged failed --set 'faults=[{at: 1m, every: 1d, for: 5m, loss: 70%}]' --set duration=10m
 is 'scenarios[0].objectives[0].estimate' "$rate"
 
-# ---- A rate of the stalls alone is a lower bound, if lost packets could cause far more ----
+# ---- A table has one unit: a month, or that of the objective ----
 cat >vip.yaml <<'YAML'
 system: keepalived
 cluster: {nodes: 2, priorities: {n1: 150, n2: 100}}
@@ -194,8 +183,12 @@ duration: 2m
 network: {loss: 1%}
 hiccups: [{pause: all, every: "exponential(1h)", for: "lognormal(300ms, 0.9)"}]
 YAML
-ends_with 0 sweep vip.yaml --runs 2 --vary keepalived.advert_int=3,4
-matches '^ *4 .* ≥0.3/year' # three lost advertisements in a row give 8 a year, and the stalls 0.3
+ends_with 0 sweep vip.yaml --runs 2 --vary keepalived.down_timer_adverts=2,3,9
+matches '^ *2 .* [0-9]{3}/month' '^ *3 .* [0-9.]+/month' '^ *9 .* <1/year' && omits '/day' '≥' 'not proven'
+ends_with 0,1 sweep vip.yaml --runs 2 --vary keepalived.down_timer_adverts=2,3 --replace --set 'objectives=[false_failovers < 2/day]'
+matches '^ *3 .* 0\.[0-9]+/day' && omits month
+ends_with 0 compare s.db
+matches '^ *2s .* none found'
 
 # ---- If lost packets cause most false failovers, the example shows these ----
 ends_with 0 sweep vip.yaml --runs 2 --vary keepalived.advert_int=4,6 --set network.loss=2% --replace --json

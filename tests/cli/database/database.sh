@@ -13,7 +13,7 @@ from() { # RELEASE SQL [FILE]
 store() { "$conclave" run quickstart --db x.db >out 2>err; }
 convert() {
     store || fail "no conversion"
-    gives 'PRAGMA user_version; PRAGMA integrity_check; PRAGMA foreign_key_check' $'14\nok'
+    gives 'PRAGMA user_version; PRAGMA integrity_check; PRAGMA foreign_key_check' $'15\nok'
 }
 details=(origin election leadership fault traffic outage violation expectation metric)
 

@@ -42,7 +42,7 @@ for options in '' --all '--prefer availability' '--format markdown' '--format la
     says 'No choice: some stored runs' 'run 1 differs from the stored run'
     omits Choose 'workload.guard'
 done
-values_of() { sed -E '/"(choice|no_choice|star)":/d; /"false_failovers_per_day":/,/"counted_as_daily":.*\],$|^ *\],$/d' "$1"; }
+values_of() { sed -E '/"(choice|no_choice|star)":/d; /"false_failovers_per_day": null/d; /"false_failovers_per_day":/,/^ *\},$/d' "$1"; }
 for options in --json '--format csv'; do
     read -ra words <<<"$options"
     ends_with 0 compare same.db "${words[@]}"

@@ -79,7 +79,7 @@ printed logs "$root/tests/data/logs/broken/etcd-disk-full.log.gz" -o broken.yaml
 # Some keys of the advice appear only for special clusters.
 printed tune quickstart --vary raft.election_timeout=100ms..200ms --budget 1h --failures 12/year \
     --set 'objectives=[availability > 50%]' --require 'failover_time.max < 1m'
-echo '{algorithm: raft, failure_timeout: 8s, duration: 2m, cluster: {nodes: 3}, faults: [{at: 1m, for: 4s, pause: leader}]}' >stall.yaml
+echo '{algorithm: raft, failure_timeout: 8s, duration: 2m, cluster: {nodes: 3}, faults: [{every: 1m, for: 4s, pause: leader}]}' >stall.yaml
 printed tune stall.yaml
 printed tune "$root/tests/cli/operate/broken/guessed-pause.yaml"
 printed tune "$root/tests/cli/operate/broken/mongodb-day.yaml"

@@ -32,12 +32,12 @@ omits '^(Fix|Trade|Helps) '
 tune "algorithm: lock, failure_timeout: 1s, workload: {guard: fencing}, hiccups: [{pause: all, every: exponential(5m), for: 1s..1.5s}]"
 holds "$(chosen failure_timeout) < 5"
 
-# A single stall counts as daily, and `why` has a fix for it, even beyond the usual range.
+# A single stall has no rate, but `why` offers the timeout that outlasts it, even beyond the usual range.
 echo "{duration: 2m, cluster: {nodes: 3}, $raft, failure_timeout: 3s, faults: [{at: 30s, for: 7s, pause: leader}]}" >a.yaml
 ends_with 0 why a.yaml --seed 1 --json
 is 'changes[0].set[0]' failure_timeout=8s
 ends_with 0 why a.yaml --seed 1
-matches '^Problem .* false failovers? a day'
+matches '^Trade .*failure_timeout=8s' && omits 'a month'
 
 # The estimate omits fast clocks, with which these pauses depose the leader. So its rate is no reason to keep the timeout.
 tune "$raft, failure_timeout: 2s, hiccups: [{pause: all, every: 20s..40s, for: 1s..1.4s}], faults: [{at: 1s, clock_drift: all, to: 50%}]"

@@ -24,7 +24,7 @@ failover=$(sed -E 's/.*takes ([0-9.]+ m?s) .*/\1/' <<<"$answer")
 draws s.db --csv s.csv
 timeout=$(sed -E 's/.*failure_timeout=([0-9]+)(m?s).*/\1 \2/' <<<"$answer")
 says "\"Choose Raft with failure timeout $timeout\"" "\"$failover\"" 'set logscale x'
-says 'false failovers below 1 a month' '"Bully (split brain)"' '"none seen"' '"too many"'
+says 'false failovers below 1 a month' '"Bully (split brain)"' '"under 1 a year"' '"too many"'
 rings 2 # one in each panel
 says '3 nodes, 12 runs each"' # the line of setup
 inside s.csv matches '^"downtime.total","","Raft",4,[0-9]'

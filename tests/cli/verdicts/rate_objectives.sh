@@ -24,9 +24,12 @@ judges 1 failed # the leader's lease is still 500 ms
 scenario 'system: etcd, hiccups: [{disk_stall: leader, every: 1h, for: 100ms..3s}], objectives: [false_failovers < 1/day]'
 judges 1 failed
 
-# ---- A one-time stall has the rate of the runs, although a cluster that meets it daily would become immune ----
+# ---- A stall that happens once has no rate, and the answer says what to write ----
 scenario 'system: etcd, etcd: {election-timeout: 4000}, faults: [{at: 20s, for: 5s, pause: leader}], objectives: [false_failovers < 1/month]'
-judges 1 failed
+judges 1 not_tested
+ends_with 1 run s.yaml
+says '`faults.0` happens once; give it `every`'
+judges 1 failed --set 'faults=[{every: exponential(1d), for: 5s, pause: leader}]'
 holds "j ->> '\$.scenarios[0].objectives[0].estimate' BETWEEN 30 * 0.25 AND 30 * 0.75"
 
 # ---- `survive` keeps the network, and so it tests the objective ----

@@ -69,5 +69,5 @@ ends_with 1 compare old.db
 cp "$root/tests/data/databases/0.12.0/sweep.db" ten.db
 ends_with 1 run "$early" --seed 1 --db ten.db --quiet
 ends_with 1 run "$cases/fail/drawn-fault-never-happens.yaml" --seed 1 --db ten.db --quiet
-[ "$(sqlite3 ten.db 'PRAGMA user_version; SELECT count(tail_broken) FROM conclave_summary; SELECT count(*) FROM conclave_alternative')" = $'14\n1\n1' ] \
+[ "$(sqlite3 ten.db 'PRAGMA user_version; SELECT count(tail_broken) FROM conclave_summary; SELECT count(*) FROM conclave_alternative')" = $'15\n1\n1' ] \
     || fail 'the converted database lacks its new rows'

@@ -6,8 +6,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "sim/base/distribution_tail.h"
 #include "sim/base/fixed.h"
+#include "sim/base/quantile.h"
 #include "sim/distribution.h"
 #include "tests/tools/checks/sample.h"
 
@@ -267,22 +267,53 @@ Test(distribution, the_upper_bound_is_hardly_ever_exceeded)
     }
 }
 
-Test(distribution, a_word_beyond_the_tail_gives_a_short_draw_and_any_other_a_long_one)
+Test(distribution, each_quantile_is_exceeded_by_its_share_of_the_draws)
 {
-    for (uint32_t kind = DISTRIBUTION_LOGNORMAL; kind <= DISTRIBUTION_WEIBULL; kind++) {
-        const struct distribution d = {.kind = kind, .a = SECOND, .b = FIXED_ONE};
-        const uint64_t tail = distribution_tail_words(&d, 4 * SECOND);
-        struct rng r = rng_stream(16, RNG_LINK, kind, 0);
-        for (int i = 0; i < 20000; i++) {
-            struct rng ahead = r;
-            const bool is_short = rng_next(&ahead) > tail;
-            cr_assert_eq(distribution_draw(&d, &r) <= 4 * SECOND, is_short, "%u", kind);
-            cr_assert_arr_eq(&ahead, &r, sizeof r);
+    static const int64_t table[] = {SECOND, 2 * SECOND, 5 * SECOND, 6 * SECOND};
+    static const struct distribution all[] = {
+        {DISTRIBUTION_UNIFORM, .a = SECOND, .b = 3 * SECOND},
+        {DISTRIBUTION_NORMAL, .a = SECOND, .b = SECOND / 10},
+        {DISTRIBUTION_NORMAL, .a = SECOND, .b = 2 * SECOND},
+        {DISTRIBUTION_LOGNORMAL, .a = SECOND, .b = FIXED_ONE},
+        {DISTRIBUTION_EXPONENTIAL, .a = SECOND},
+        {DISTRIBUTION_PARETO, .a = SECOND, .b = 3 * FIXED_ONE / 2},
+        {DISTRIBUTION_WEIBULL, .a = SECOND, .b = FIXED_ONE / 2},
+        {DISTRIBUTION_GAMMA, .a = SECOND, .b = FIXED_ONE / 5},
+        {DISTRIBUTION_GAMMA, .a = SECOND, .b = 3 * FIXED_ONE},
+        {DISTRIBUTION_GAMMA, .a = SECOND, .b = 1000 * FIXED_ONE},
+        {DISTRIBUTION_EMPIRICAL, .table_count = 4, .table = table},
+    };
+    static const double shares[] = {0.9, 0.5, 0.1, 0.002};
+    constexpr int count = 30'000;
+    uint32_t kinds = 1u << DISTRIBUTION_CONSTANT;
+    for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
+        kinds |= 1u << all[i].kind;
+        for (size_t k = 0; k < sizeof shares / sizeof *shares; k++) {
+            const sim_ns quantile = distribution_quantile(&all[i], (uint64_t) (shares[k] * 0x1p64));
+            struct rng r = rng_stream(16, RNG_LINK, i, k);
+            double above = 0;
+            for (int draw = 0; draw < count; draw++)
+                above += distribution_draw(&all[i], &r) > quantile;
+            const double deviation = sqrt(count * shares[k] * (1 - shares[k]));
+            cr_expect_leq(fabs(above - count * shares[k]), 4 * deviation, "%zu at %g: %g", i,
+                          shares[k], above);
         }
-        cr_expect_eq(distribution_tail_words(&d, SECOND / 2), UINT64_MAX, "below the median");
     }
-    const struct distribution gamma = {.kind = DISTRIBUTION_GAMMA, .a = SECOND, .b = FIXED_ONE};
-    cr_expect_eq(distribution_tail_words(&gamma, 4 * SECOND), UINT64_MAX);
+    cr_expect_eq(kinds, (1u << DISTRIBUTION_KIND_COUNT) - 1, "a kind has no sample");
+}
+
+Test(distribution, the_far_tail_of_a_gamma_distribution_is_that_of_its_closed_form)
+{
+    const struct distribution two = {DISTRIBUTION_GAMMA, .a = SECOND, .b = 2 * FIXED_ONE};
+    const struct distribution half = {DISTRIBUTION_GAMMA, .a = SECOND, .b = FIXED_ONE / 2};
+    for (int digits = 1; digits <= 12; digits++) {
+        const double share = pow(10, -digits);
+        const double x = (double) distribution_quantile(&two, (uint64_t) (share * 0x1p64)) / SECOND;
+        const double y
+            = (double) distribution_quantile(&half, (uint64_t) (share * 0x1p64)) / SECOND;
+        cr_expect_float_eq((1 + x) * exp(-x) / share, 1, 0.001);
+        cr_expect_float_eq(erfc(sqrt(y)) / share, 1, 0.001);
+    }
 }
 
 Test(distribution, wrong_parameters_are_named)
