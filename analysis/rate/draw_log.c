@@ -73,6 +73,7 @@ static void take_record(void *context, const struct world *w, const struct recor
     if (s->failover_count++ == 0) {
         s->failover_at = r->at;
         s->suspect = row->suspect;
+        s->deposed = row->previous_leader;
     }
 }
 

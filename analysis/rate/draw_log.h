@@ -43,6 +43,7 @@ struct log_state {
     uint32_t failover_count;
     sim_ns failover_at;
     struct election_suspect suspect; /* of the first one */
+    node_id deposed;                 /* by the first one */
 };
 
 struct draw_log {

@@ -1,5 +1,6 @@
 #include "analysis/rate/leaders.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -9,10 +10,11 @@
 #include "analysis/runner/batch.h"
 #include "analysis/runner/runtime.h"
 
-static constexpr unsigned TRIALS = 100;
+static constexpr unsigned TRIALS_MAX = 400;
 static constexpr unsigned TRIALS_MIN = 40;
 static constexpr unsigned TRIALS_PER_BATCH = 20;
-static constexpr unsigned SHARE_DIVISOR = 10; /* a group must lead in a tenth of the trials */
+static constexpr double SHARE_MIN = 0.1;     /* of the trials, in which a group must lead */
+static constexpr double STANDARD_ERRORS = 2; /* a share that is farther from it is clear */
 static constexpr uint64_t TRIAL_EVENTS_MAX = 1'000'000;
 static constexpr uint64_t SURVEY_EVENTS = 1'000'000; /* then it begins no further batch */
 static constexpr unsigned ATTEMPTS_MAX = 64;
@@ -105,10 +107,28 @@ static void name_group(struct leader_group *g, const struct leaders *l, const st
 
 /* ---- Who leads ------------------------------------------------------------------------------- */
 
+struct winner {
+    node_id member; /* or NODE_NONE */
+    bool is_deposed;
+};
+
+/* A leader that a false failover deposes at once has led, too; it is the worst kind. */
+static struct winner winner_of(const struct sampled_cluster *c)
+{
+    const bool is_deposed = c->log.state.failover_count > 0 && c->log.state.deposed != NODE_NONE;
+    return (struct winner){is_deposed ? c->log.state.deposed : cluster_leader(c), is_deposed};
+}
+
+static void crash_leader(struct sampled_cluster *c)
+{
+    draw_log_forget(&c->log, cluster_now(c));
+    cluster_crash_leader(c);
+}
+
 struct leader_trial {
     const struct rate_model *model;
     unsigned number;
-    node_id at_start, after_crash;
+    struct winner at_start, after_crash;
     uint64_t events;
 };
 
@@ -120,10 +140,11 @@ static void simulate_trial(void *context)
     struct sampled_cluster c;
     cluster_open(&c, t->model, &random, TRIAL_EVENTS_MAX);
     cluster_settle(&c);
-    t->at_start = t->after_crash = cluster_leader(&c);
-    if (t->at_start != NODE_NONE) {
-        cluster_crash_leader(&c);
-        t->after_crash = cluster_leader(&c);
+    t->at_start = winner_of(&c);
+    t->after_crash = (struct winner){.member = NODE_NONE};
+    if (cluster_leader(&c) != NODE_NONE) {
+        crash_leader(&c);
+        t->after_crash = winner_of(&c);
     }
     t->events = cluster_close(&c);
 }
@@ -147,33 +168,43 @@ static struct leader_group *group_of(struct leaders *l, node_id member, struct a
 static void count_trial(struct leaders *l, const struct leader_trial *t, struct arena *arena)
 {
     l->events += t->events;
-    if (t->at_start == NODE_NONE)
+    if (t->at_start.member == NODE_NONE)
         return;
-    group_of(l, t->at_start, arena)->at_start++;
-    group_of(l, t->at_start, arena)->trials++;
-    if (t->after_crash == NODE_NONE)
+    struct leader_group *first = group_of(l, t->at_start.member, arena);
+    first->at_start++;
+    first->trials++;
+    first->deposed += t->at_start.is_deposed;
+    if (t->after_crash.member == NODE_NONE)
         return;
-    struct leader_group *later = group_of(l, t->after_crash, arena);
+    struct leader_group *later = group_of(l, t->after_crash.member, arena);
     later->after_crash++;
-    later->trials += later->signature != l->signatures[t->at_start];
+    later->trials += later->signature != l->signatures[t->at_start.member];
+    later->deposed += t->after_crash.is_deposed;
 }
 
-/* A group that has not led in so many trials is very unlikely to reach its share. */
+/* How far the group's share lies above SHARE_MIN, in standard errors. */
+static double excess_share(const struct leader_group *g, unsigned trials)
+{
+    return (g->trials - SHARE_MIN * trials) / sqrt(SHARE_MIN * (1 - SHARE_MIN) * trials);
+}
+
+/* After TRIALS_MIN, a group that has never led is clearly too rare. */
 static bool is_clear(const struct leaders *l, unsigned trials)
 {
-    bool all_are_frequent = trials >= TRIALS_MIN;
+    bool all_are_clear = trials >= TRIALS_MIN;
     for (unsigned i = 0; i < l->count; i++)
-        all_are_frequent &= l->groups[i].trials * SHARE_DIVISOR >= TRIALS;
-    return all_are_frequent || trials >= TRIALS || l->events >= SURVEY_EVENTS;
+        all_are_clear &= fabs(excess_share(&l->groups[i], trials)) >= STANDARD_ERRORS;
+    return all_are_clear || trials >= TRIALS_MAX || l->events >= SURVEY_EVENTS;
 }
 
+/* In doubt, a group counts. */
 static void keep_frequent_groups(struct leaders *l, unsigned trials)
 {
     unsigned most = 0, kept = 0;
     for (unsigned i = 1; i < l->count; i++)
         most = l->groups[i].trials > l->groups[most].trials ? i : most;
     for (unsigned i = 0; i < l->count; i++)
-        if (i == most || l->groups[i].trials * SHARE_DIVISOR >= trials)
+        if (i == most || excess_share(&l->groups[i], trials) > -STANDARD_ERRORS)
             l->groups[kept++] = l->groups[i];
     l->count = kept;
 }
@@ -226,6 +257,14 @@ static bool is_led_by(const struct sampled_cluster *c, const struct leaders *l, 
            || (leader != NODE_NONE && l->signatures[leader] == l->groups[group].signature);
 }
 
+bool leaders_is_deposed(const struct sampled_cluster *c, const struct leaders *l, unsigned group)
+{
+    const struct leader_group *g = &l->groups[group];
+    const struct winner winner = winner_of(c);
+    return 2 * g->deposed > g->at_start + g->after_crash && winner.is_deposed
+           && l->signatures[winner.member] == g->signature;
+}
+
 uint64_t leaders_open_cluster(struct sampled_cluster *c, const struct rate_model *m,
                               const struct leaders *l, unsigned group, struct rng *random,
                               uint64_t events_max)
@@ -238,7 +277,9 @@ uint64_t leaders_open_cluster(struct sampled_cluster *c, const struct rate_model
         cluster_open(c, m, random, events_max);
         cluster_settle(c);
         if (needs_crash && !is_led_by(c, l, group))
-            cluster_crash_leader(c);
+            crash_leader(c);
+        if (leaders_is_deposed(c, l, group))
+            return discarded;
         if (is_last || is_led_by(c, l, group))
             age_leader(c);
         if (is_last || is_led_by(c, l, group))

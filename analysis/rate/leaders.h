@@ -11,6 +11,7 @@ struct leader_group {
     uint64_t signature;
     /* The trials in which it led: at the start, after the crashed leader's return, and at all. */
     unsigned at_start, after_crash, trials;
+    unsigned deposed;            /* how often a false failover ended this within a few timeouts */
     char name[RATE_LEADER_SIZE]; /* "sfo", or "n1 or n2" */
 };
 
@@ -31,5 +32,8 @@ bool leaders_find(struct leaders *l, const struct rate_model *m, unsigned jobs, 
 uint64_t leaders_open_cluster(struct sampled_cluster *c, const struct rate_model *m,
                               const struct leaders *l, unsigned group, struct rng *random,
                               uint64_t events_max);
+/* Whether that cluster has instead ended with the false failover of such a leader. Only a group
+ * that rarely keeps the leadership for a few timeouts gets such clusters. */
+bool leaders_is_deposed(const struct sampled_cluster *c, const struct leaders *l, unsigned group);
 
 #endif

@@ -162,12 +162,13 @@ static struct recurrence recurrence_of(struct rate_model *m, const struct fault_
     /* With a distribution, `at` holds its mean. */
     const double mean_gap = fmax(((double) f->at.min + (double) f->at.max) / 2, 1);
     const bool is_degradation = severity_nature(f) == NATURE_DEGRADATION;
-    struct recurrence r = {add_tail(m, &lengths),
-                           distribution_of(f->gaps, f->at),
-                           SECOND / mean_gap,
-                           is_degradation ? LEAD_IN_UNITS * m->scale.unit : m->scale.stall_max,
-                           .takes_extra_stalls = true,
-                           .mean_wait = mean_gap};
+    struct recurrence r
+        = {add_tail(m, &lengths),
+           distribution_of(f->gaps, f->at),
+           SECOND / mean_gap,
+           .length_max = is_degradation ? LEAD_IN_UNITS * m->scale.unit : m->scale.stall_max,
+           .takes_extra_stalls = true,
+           .mean_wait = mean_gap};
     r.is_poisson = r.gaps.kind == DISTRIBUTION_EXPONENTIAL;
     if (!r.is_poisson)
         find_mean_wait(&r, m->scale.calm);
@@ -178,25 +179,20 @@ static struct recurrence recurrence_of(struct rate_model *m, const struct fault_
 static void add_entry(struct rate_model *m, uint32_t first, uint32_t count)
 {
     const struct fault_spec *f = &m->everyday.sources[first].fault;
-    const struct recurrence r = recurrence_of(m, f);
+    struct recurrence r = recurrence_of(m, f);
+    if (severity_nature(f) == NATURE_DEGRADATION)
+        r.degraded = fmin(r.per_second * tail_mean_excess(r.lengths, r.length_max) / SECOND, 1);
+    else
+        m->cut_per_day
+            += r.per_second * count * DAY_SECONDS * tail_share_above(r.lengths, r.length_max);
     for (uint32_t i = first; i < first + count; i++)
         m->recurrences[i] = r;
-    const double per_second = r.per_second * count;
-    if (severity_nature(f) != NATURE_DEGRADATION) {
-        m->cut_per_day += per_second * DAY_SECONDS * tail_share_above(r.lengths, r.length_max);
-        return;
-    }
-    const double share = per_second * tail_mean_excess(r.lengths, r.length_max) / SECOND;
-    if (share > 0)
-        m->regimes[m->regime_count++] = (struct regime){share, first, count};
 }
 
 static void add_sources(struct rate_model *m)
 {
     struct everyday *e = &m->everyday;
     m->recurrences = arena_array(&e->arena, (size_t) e->source_count + 1, sizeof *m->recurrences);
-    m->regimes = arena_array(&e->arena, (size_t) e->source_count + 1, sizeof *m->regimes);
-    m->regime_count = 1;
     for (uint32_t first = 0, end = 0; first < e->source_count; first = end) {
         const struct hiccup_source *h = &e->sources[first];
         for (; end < e->source_count && e->sources[end].entry == h->entry; end++)
@@ -206,12 +202,6 @@ static void add_sources(struct rate_model *m)
         else
             add_entry(m, first, end - first);
     }
-    double degraded = 0;
-    for (uint32_t i = 1; i < m->regime_count; i++)
-        degraded += m->regimes[i].share;
-    for (uint32_t i = 1; i < m->regime_count && degraded > 1; i++)
-        m->regimes[i].share /= degraded; /* they overlap */
-    m->regimes[0] = (struct regime){.share = 1 - fmin(degraded, 1)};
 }
 
 /* Only code with memory of its own needs on_end(). A host passes that call on to its guest. */
@@ -233,6 +223,7 @@ void model_open(struct rate_model *m, const struct scenario *s)
     everyday_open(&m->everyday, s);
     add_delays(m);
     add_sources(m);
+    regimes_find(m);
 }
 
 void model_close(struct rate_model *m)

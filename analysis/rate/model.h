@@ -4,6 +4,7 @@
 #define CONCLAVE_RATE_MODEL_H
 
 #include "analysis/rate/everyday.h"
+#include "analysis/rate/regimes.h"
 #include "analysis/rate/tail.h"
 
 constexpr sim_ns CELLS_PER_UNIT = 8;
@@ -24,20 +25,14 @@ struct recurrence {
     const struct tail_table *lengths; /* NULL: it replays a recording */
     struct distribution gaps;
     double per_second;
+    double degraded;   /* the share of the time that degradations have beyond length_max */
     sim_ns length_max; /* a longer occurrence is cut short */
     /* Otherwise an extra stall must not follow another one closely, and restarts the gaps. */
     bool is_poisson;
     /* Otherwise the stalls are so frequent that a bias only lengthens the next one. */
     bool takes_extra_stalls;
-    double
-        mean_wait; /* in ns, from the first time at which a stall may be extra to the next stall */
-};
-
-/* A share of the time with its own conditions. Regime 0 is the usual one. In any other one, a long
- * degradation from one of these sources goes on. */
-struct regime {
-    double share;
-    uint32_t first_source, source_count;
+    /* In ns, from the first time at which a stall may be extra to the next stall. */
+    double mean_wait;
 };
 
 struct rate_model {

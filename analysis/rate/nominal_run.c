@@ -1,6 +1,9 @@
 #include "analysis/rate/nominal_run.h"
 
+#include <stdlib.h>
+
 #include "analysis/base/array.h"
+#include "analysis/base/memory.h"
 #include "analysis/rate/likelihood.h"
 #include "analysis/rate/stalls.h"
 #include "analysis/runner/runtime.h"
@@ -19,9 +22,17 @@ struct window {
     struct proposal proposal;
     sim_ns begin, length;
     double episodes_per_ns;
+    double covered; /* the share of a degradation that fits into the window; otherwise 1 */
 };
 
 /* ---- Hits ------------------------------------------------------------------------------------ */
+
+/* If a degradation outlasts the window, the second half stands for all of its rest. The first half
+ * comes only once, and often has the one false failover that moves the leader away. */
+static double extrapolation(const struct window *w, sim_ns at)
+{
+    return at < w->begin + w->length / 2 ? w->covered : 2 - w->covered;
+}
 
 /* One false failover often entails others. They share its weight, because no draw after it is
  * biased. */
@@ -37,7 +48,8 @@ static void take_hit(struct window *w, sim_ns lattice)
            && cluster_now(c) < state->quiet_at + scale->calm)
         cluster_run(c, state->quiet_at + scale->calm < latest ? state->quiet_at + scale->calm
                                                               : latest);
-    hit.weight = state->failover_count / (1 + w->episodes_per_ns * time);
+    hit.weight = extrapolation(w, state->failover_at) * state->failover_count
+                 / (1 + w->episodes_per_ns * time);
     w->run->weight += hit.weight;
     ARRAY_APPEND(NULL, w->run->hits, w->run->hit_count, hit);
 }
@@ -80,25 +92,40 @@ static bool selects_nodes(const struct fault_arguments *a)
     return a->target.count + a->from.count + a->between.ends[0].count > 0;
 }
 
-/* The usual regime has the start and the end of each degradation, so this one never ends. */
-static void begin_degradation(struct window *w)
+/* Its length beyond the start, which every regime has. */
+static sim_ns draw_rest(const struct recurrence *r, struct rng *random)
+{
+    return tail_draw(r->lengths, tail_step_of(r->lengths, r->length_max), random) - r->length_max;
+}
+
+/* Every regime has the start and the end of each degradation, so these never end. */
+static void begin_degradations(struct window *w)
 {
     struct sampled_cluster *c = &w->cluster;
     const struct rate_model *m = c->model;
-    const struct regime *regime = &m->regimes[w->run->regime];
-    const uint32_t source
-        = regime->first_source + (uint32_t) rng_below(c->random, regime->source_count);
-    const struct recurrence *r = &m->recurrences[source];
-    world_begin_fault(c->world, everyday_source_spec(&m->everyday, source), DISTRIBUTION_MAX,
-                      c->random);
-    if (!selects_nodes(&m->everyday.sources[source].fault.arguments) || !m->can_copy)
+    bool *goes_on = memory_array(m->everyday.source_count, sizeof *goes_on);
+    regime_draw(m, &m->regimes[w->run->regime], c->random, goes_on);
+    sim_ns rest = SIM_FOREVER; /* the shortest one of those that select nodes */
+    for (uint32_t i = 0; i < m->everyday.source_count; i++) {
+        if (!goes_on[i])
+            continue;
+        world_begin_fault(c->world, everyday_source_spec(&m->everyday, i), DISTRIBUTION_MAX,
+                          c->random);
+        if (selects_nodes(&m->everyday.sources[i].fault.arguments)) {
+            const sim_ns own = draw_rest(&m->recurrences[i], c->random);
+            rest = own < rest ? own : rest;
+        }
+    }
+    free(goes_on);
+    if (rest == SIM_FOREVER || !m->can_copy)
         return;
-    const sim_ns length = tail_draw(r->lengths, tail_step_of(r->lengths, r->length_max), c->random);
-    const sim_ns units = (length - r->length_max) / m->scale.unit;
-    if (units > DEGRADED_UNITS_MAX)
+    const sim_ns units = rest / m->scale.unit;
+    if (units > DEGRADED_UNITS_MAX) {
         w->length = DEGRADED_UNITS_MAX * m->scale.unit;
-    else
+        w->covered = (double) w->length / (double) rest;
+    } else {
         w->length = (units > DEGRADED_UNITS_MIN ? units : DEGRADED_UNITS_MIN) * m->scale.unit;
+    }
 }
 
 /* Gives the first episodes a past, in which others could have begun. */
@@ -109,35 +136,43 @@ static void lead_in(struct window *w, sim_ns phase)
     const sim_ns length = LEAD_IN_UNITS * unit;
     cluster_run(c, cluster_now(c) + rng_between(c->random, 0, unit));
     w->begin = cluster_now(c) + length;
-    stalls_start(&c->log, cluster_now(c), phase - length);
+    stalls_start(&c->log, world_newest_leader(c->world), cluster_now(c), phase - length);
     if (w->run->regime > 0 && !c->has_ended)
-        begin_degradation(w);
+        begin_degradations(w);
     do
         draw_log_forget(&c->log, cluster_now(c));
     while (cluster_run_to_failover(c, w->begin));
+}
+
+/* Each slot has one episode, at a random instant. */
+static void run_slot(struct window *w, sim_ns begin, sim_ns slot)
+{
+    struct sampled_cluster *c = &w->cluster;
+    const sim_ns at = begin + rng_between(c->random, 0, slot - 1);
+    run_nominal(w, at);
+    w->run->episodes += !c->has_ended;
+    if (can_begin_episode(w, at)) {
+        cluster_save(c);
+        run_episode(w);
+        cluster_restore(c);
+    }
+    run_nominal(w, begin + slot);
 }
 
 /* Returns the nominal time that counts. */
 static sim_ns run_with_copies(struct window *w)
 {
     struct sampled_cluster *c = &w->cluster;
-    const sim_ns slot = w->length / EPISODES;
+    const sim_ns slot = w->length / EPISODES, calm = c->model->scale.calm;
     w->episodes_per_ns = 1 / (double) slot;
-    for (sim_ns i = 0; i < EPISODES && !c->has_ended; i++) {
-        const sim_ns at = w->begin + i * slot + rng_between(c->random, 0, slot - 1);
-        run_nominal(w, at);
-        w->run->episodes += !c->has_ended;
-        if (can_begin_episode(w, at)) {
-            cluster_save(c);
-            run_episode(w);
-            cluster_restore(c);
-        }
-    }
-    run_nominal(w, w->begin + w->length);
-    const sim_ns time = cluster_now(c) - w->begin;
+    sim_ns at = w->begin;
+    for (sim_ns i = 0; i < EPISODES && !c->has_ended; i++, at += slot)
+        run_slot(w, at, slot);
+    const sim_ns time = cluster_now(c) - w->begin, stalls_end = c->log.state.stalls_end;
     /* The window has no stalls from long before it. Those that outlast it make up for them. */
-    if (c->log.state.stalls_end > cluster_now(c) + c->model->scale.calm)
-        run_nominal(w, c->log.state.stalls_end + c->model->scale.calm);
+    if (stalls_end > cluster_now(c) + calm)
+        for (; at < stalls_end + calm && !c->has_ended; at += slot)
+            run_slot(w, at, slot);
     return time;
 }
 
@@ -155,17 +190,21 @@ static sim_ns run_without_copies(struct window *w)
 
 static void run_cluster(struct nominal_run *run, sim_ns length, sim_ns phase, uint64_t events_max)
 {
-    struct window w = {run, .length = length};
+    struct window w = {run, .length = length, .covered = 1};
     struct sampled_cluster *c = &w.cluster;
     run->events
         += leaders_open_cluster(c, run->model, run->leaders, run->group, &run->random, events_max);
     /* A cluster without a leader has no false failover, and that says nothing good about it. */
     const bool works = cluster_leader(c) != NODE_NONE || c->log.state.last_failover > 0;
-    if (works)
+    if (leaders_is_deposed(c, run->leaders, run->group)) {
+        take_hit(&w, 0);
+        run->time += cluster_now(c);
+    } else if (works) {
         lead_in(&w, phase);
-    if (works && !c->has_ended) {
-        w.proposal = proposal_of(&c->log, world_newest_leader(c->world), run->learning);
-        run->time += run->model->can_copy ? run_with_copies(&w) : run_without_copies(&w);
+        if (!c->has_ended) {
+            w.proposal = proposal_of(&c->log, world_newest_leader(c->world), run->learning);
+            run->time += run->model->can_copy ? run_with_copies(&w) : run_without_copies(&w);
+        }
     }
     run->events += cluster_close(c);
 }

@@ -52,16 +52,25 @@ static void start_drawn(struct draw_log *log, struct draw_source *s, sim_ns now)
     s->state.rests_until = stalls_rest_end(log->model, r, &last);
 }
 
-/* Machines that replay one recording each get their own shift, and another one in each pass. */
-static void start_recorded(struct draw_source *s, const struct hiccup_source *written, sim_ns now,
-                           sim_ns phase)
+/* Machines that replay one recording each get their own shift. Each run has another leader, so the
+ * shifts go by role: otherwise the leaders together would miss some stalls. They change with every
+ * second pass, because the runs that count begin within the first one. */
+static sim_ns shift_of(const struct hiccup_source *written, node_id leader, sim_ns phase)
 {
-    const struct recording *r = written->recording;
+    const sim_ns period = written->recording->period;
+    uint32_t role = written->owner;
+    if (leader != NODE_NONE && (role == leader || role == 0))
+        role = leader - role; /* the leader changes places with the first member */
+    struct rng shifts
+        = rng_stream(written->entry, RNG_SWARM, role, (uint64_t) (phase / period / 2));
+    return written->shifted && role > 0 ? rng_between(&shifts, 0, period - 1) : 0;
+}
+
+static void start_recorded(struct draw_source *s, const struct recording *r, sim_ns shift,
+                           sim_ns now, sim_ns phase)
+{
     if (r->count == 0)
         return;
-    struct rng shifts
-        = rng_stream(written->entry, RNG_SWARM, written->owner, (uint64_t) (phase / r->period));
-    const sim_ns shift = written->shifted ? rng_between(&shifts, 0, r->period - 1) : 0;
     const sim_ns place = (phase % r->period + r->period + shift) % r->period;
     uint32_t next = 0;
     while (next < r->count && r->stalls[next].at < place)
@@ -71,12 +80,14 @@ static void start_recorded(struct draw_source *s, const struct hiccup_source *wr
         = now + r->stalls[next % r->count].at - place + (next == r->count ? r->period : 0);
 }
 
-void stalls_start(struct draw_log *log, sim_ns now, sim_ns phase)
+void stalls_start(struct draw_log *log, node_id leader, sim_ns now, sim_ns phase)
 {
     const struct everyday *e = &log->model->everyday;
     for (uint32_t i = 0; i < e->source_count; i++) {
-        if (e->sources[i].recording != NULL)
-            start_recorded(log->sources[i], &e->sources[i], now, phase);
+        const struct hiccup_source *written = &e->sources[i];
+        if (written->recording != NULL)
+            start_recorded(log->sources[i], written->recording, shift_of(written, leader, phase),
+                           now, phase);
         else
             start_drawn(log, log->sources[i], now);
     }

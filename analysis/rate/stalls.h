@@ -13,7 +13,7 @@ struct next_stall {
 
 /* Lets the sources begin now, as if they had always been there. `phase` is the present place in the
  * recordings; it can be negative. */
-void stalls_start(struct draw_log *log, sim_ns now, sim_ns phase);
+void stalls_start(struct draw_log *log, node_id leader, sim_ns now, sim_ns phase);
 struct next_stall stalls_next(const struct draw_log *log);
 /* The world must be at its time. */
 void stalls_begin(struct draw_log *log, struct world *w, struct next_stall stall);

@@ -45,9 +45,21 @@ has 0.2 "$pre_vote, failure_timeout: 3s, hiccups: [{pause: all, every: exponenti
 has 0.19 "$pre_vote, failure_timeout: 2s, network: {latency: 1ms..2ms},
     hiccups: [{pause: all, together: true, every: exponential(10m), for: 'lognormal(300ms, 0.9)'}]"
 
+# Neither degradation matters without the other one.
+has 660 "algorithm: lease, $three, failure_timeout: 2s, faults: [{every: exponential(4h), for: 1h, latency: exponential(30ms)},
+    {every: exponential(4h), for: 1h, slow: all, by: 5x}]"
+# The cluster has no spare member during most of a long stall.
+has 9.2 "$pre_vote, failure_timeout: 1s, network: {loss: 10%}, faults: [{every: 3m, for: 90s, isolate: follower}]"
+# The leader moves once, and the rest of the degradation has no effect.
+has 1.1 "$pre_vote, failure_timeout: 500ms, faults: [{every: 1d, for: 2h, loss: 50%, of: leader}]"
+
 # ---- A recording is replayed whole, and an algorithm with memory of its own needs no copies ----
 printf '%s\n' kind,start_unix,length_ms begin,1800000000,0 wake,1800001000,5000 end,1800007200,0 >stalls.csv
 has 12 "$pre_vote, failure_timeout: 1s, hiccups: [{recorded: stalls.csv, of: all}]"
+printf '%s\n' kind,start_unix,length_ms begin,1800000000,0 wake,1800010000,9000 end,1800086400,0 >day.csv
+for timeout in 1s 1500ms 2s 3s; do # whoever leads meets the one stall of the day
+    has 1 "$pre_vote, failure_timeout: $timeout, hiccups: [{recorded: day.csv, of: all}]"
+done
 if "$conclave" describe libraft >/dev/null 2>&1; then
     has 24 "algorithm: libraft, $three, hiccups: [{pause: leader, every: exponential(1h), for: 5s}]"
 fi
@@ -63,6 +75,13 @@ says 'if sfo leads'
 
 has 24 "algorithm: lease, failure_timeout: 1s, $three, hiccups: [{pause: n2, every: exponential(1h), for: 3s}]"
 is 'variants[0].false_failovers_per_day.worst_leader' n2
+
+# A member that wins often enough counts even if it is deposed at once.
+estimate "algorithm: lease, failure_timeout: 4s, cluster: {nodes: 3, regions: {a: [n1, store], b: [n2], c: [n3]}},
+    network: {transport: tcp, latency: 1ms, links: [{between: [a, b], latency: 'lognormal(40ms, 0.5)', loss: 1%},
+        {between: [c, [a, b]], latency: 'lognormal(120ms, 1)', loss: 3%}]}"
+verdict failed
+is 'variants[0].false_failovers_per_day.worst_leader' c
 
 # A member with a poor link hardly ever wins in Raft, and the lowest one of Bully never does.
 estimate "algorithm: raft, raft: {pre_vote: true, check_quorum: true}, failure_timeout: 1s, cluster: {nodes: 5},
