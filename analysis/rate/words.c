@@ -129,7 +129,7 @@ const char *rate_lack_words(struct arena *arena, const struct rate *rate, struct
     case DOUBT_NONE: /* the limit is a lower one */
         return "the 95 % interval contains the limit";
     case DOUBT_NO_LEADER:
-        return "no run of the estimate had a leader";
+        return "no run of the estimate reached a steady state with a leader";
     case DOUBT_RECORDING:
         return arena_format(arena, "the estimate could replay only %s of the recorded %s",
                             days_words(rate->days).text, days_words(rate->recorded_days).text);

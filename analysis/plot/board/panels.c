@@ -6,6 +6,7 @@
 
 #include "analysis/compare/answer/facts.h"
 #include "analysis/plot/board/reading.h"
+#include "analysis/rate/words.h"
 
 #define USUAL_PANELS 2u
 #define DIFFERENCE 1.5 /* a smaller ratio is not worth a panel */
@@ -116,15 +117,16 @@ static bool has_room(const struct board *b)
     return b->panel_count < USUAL_PANELS && !b->is_bare;
 }
 
-/* The verdict judges whole variants, so a part of one has no rate. Without any false failover, the
- * rates decide nothing. */
+/* The verdict judges whole variants, so a part of one has no rate. Rates that are all too low to show
+ * decide nothing. */
 static bool shows_rates(const struct board_reading *r)
 {
     const struct verdict *v = r->plan->runs->verdict;
     if (r->board->divides_variants || !v->has_rates)
         return false;
     for (uint32_t i = 0; i < v->count; i++)
-        if (rate_has_hits(&v->facts[i].rate))
+        if (rate_has_hits(&v->facts[i].rate)
+            && !rate_is_below_display(&v->facts[i].rate, v->checks.objectives[0].rate_limit))
             return true;
     return false;
 }
