@@ -24,7 +24,8 @@ void draw_log_open(struct draw_log *log, const struct rate_model *model, struct 
         model, random, .bucket_count = nodes * nodes < BUCKETS_MAX ? nodes * nodes : BUCKETS_MAX};
     log->buckets = memory_array(log->bucket_count, sizeof *log->buckets);
     for (uint32_t i = 0; i < model->everyday.source_count; i++)
-        (void) add_source(log, (struct draw_source){.recurrence = &model->recurrences[i]});
+        (void) add_source(log,
+                          (struct draw_source){.recurrence = &model->recurrences[i], .hazard = 1});
 }
 
 void draw_log_close(struct draw_log *log)

@@ -22,6 +22,11 @@ struct draw_source {
     const struct recurrence *recurrence; /* NULL: it is no source of stalls */
     struct logged_draw *draws;
     struct logged_draw latest; /* of a link or disk, also before draw_log_forget() */
+    struct {
+        sim_ns age, length, gap;
+        bool is_repeated;
+    } past;        /* of stalls with regular gaps: the last one before stalls_start() */
+    double hazard; /* of a stall in this run, as a multiple of the source's mean */
     struct source_state state, saved;
     struct bias bias;
     struct draw_source *next_in_bucket;

@@ -248,6 +248,13 @@ static void age_leader(struct sampled_cluster *c)
         cluster_run(c, cluster_now(c) + rng_between(c->random, gap / 2, 3 * gap / 2));
     }
     cluster_settle(c);
+    /* With regular gaps, a machine that has just had its stall is less likely to lead. So the
+     * leader's next stall comes sooner than that of any machine. */
+    stalls_draw_past(&c->log);
+    for (sim_ns age = SIM_FOREVER; !c->has_ended && stalls_repeat_past(&c->log, c->world, &age);) {
+        cluster_run(c, c->log.state.stalls_end);
+        cluster_settle(c);
+    }
 }
 
 static bool is_led_by(const struct sampled_cluster *c, const struct leaders *l, unsigned group)

@@ -54,7 +54,8 @@ static void add_extra_stalls(double *cells, const struct begins *b, const struct
     for (size_t i = first > 0 ? first - 1 : 0; i < count; i++) {
         const struct logged_draw *d = &s->draws[i];
         if (i >= first && !d->is_early)
-            cells[(d->at - b->first) / b->cell] += ratios[i - first] * s->recurrence->mean_wait;
+            cells[(d->at - b->first) / b->cell]
+                += ratios[i - first] * s->recurrence->mean_wait / s->hazard;
         const sim_ns next = i + 1 < count ? d[1].at : b->failover_at;
         const sim_ns rest_end = stalls_rest_end(log->model, s->recurrence, d);
         add_onsets(cells, b, d->at, rest_end < next ? rest_end : next, 1);
@@ -71,8 +72,10 @@ static void find_ratios(double *cells, const struct begins *b, const struct draw
     if (count > 0)
         bias_ratios(kind, s->draws + first, count, &log->model->scale, ratios);
     if (s->recurrence != NULL && s->recurrence->takes_extra_stalls) {
-        add_extra_stalls(cells, b, log, s, first, ratios);
-        unaffected_from = b->failover_at;
+        if (s->hazard > 0) { /* otherwise each extra stall is dropped */
+            add_extra_stalls(cells, b, log, s, first, ratios);
+            unaffected_from = b->failover_at;
+        }
     } else {
         for (size_t i = 0; i < count; i++) {
             add_onsets(cells, b, unaffected_from, s->draws[first + i].at, ratios[i]);

@@ -139,6 +139,7 @@ static void lead_in(struct window *w, sim_ns phase)
     stalls_start(&c->log, world_newest_leader(c->world), cluster_now(c), phase - length);
     if (w->run->regime > 0 && !c->has_ended)
         begin_degradations(w);
+    stalls_set_hazards(&c->log, length + w->length);
     do
         draw_log_forget(&c->log, cluster_now(c));
     while (cluster_run_to_failover(c, w->begin));

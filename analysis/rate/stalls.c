@@ -2,6 +2,8 @@
 
 /* A random instant falls into one of so many drawn gaps, with chances that follow their lengths. */
 static constexpr unsigned PAST_GAPS = 128;
+/* A source whose next stall is due lies in the last of so many parts of its gap. */
+static constexpr sim_ns GAP_PARTS = 4;
 
 static sim_ns draw_gap(const struct recurrence *r, struct rng *random)
 {
@@ -37,6 +39,23 @@ static sim_ns gap_around_instant(const struct recurrence *r, struct rng *random)
     return chosen;
 }
 
+static bool has_regular_gaps(const struct recurrence *r)
+{
+    return r->lengths != NULL && !r->is_poisson;
+}
+
+void stalls_draw_past(struct draw_log *log)
+{
+    for (uint32_t i = 0; i < log->model->everyday.source_count; i++) {
+        struct draw_source *s = log->sources[i];
+        if (!has_regular_gaps(s->recurrence))
+            continue;
+        s->past.gap = gap_around_instant(s->recurrence, log->random);
+        s->past.age = rng_between(log->random, 0, s->past.gap - 1);
+        s->past.length = distribution_draw(&s->recurrence->lengths->distribution, log->random);
+    }
+}
+
 static void start_drawn(struct draw_log *log, struct draw_source *s, sim_ns now)
 {
     const struct recurrence *r = s->recurrence;
@@ -44,11 +63,8 @@ static void start_drawn(struct draw_log *log, struct draw_source *s, sim_ns now)
         s->state.next_at = sim_add(now, draw_gap(r, log->random));
         return;
     }
-    const sim_ns gap = gap_around_instant(r, log->random);
-    const struct logged_draw last
-        = {.at = now - rng_between(log->random, 0, gap - 1),
-           .length = distribution_draw(&r->lengths->distribution, log->random)};
-    s->state.next_at = sim_add(last.at, gap);
+    const struct logged_draw last = {.at = now - s->past.age, .length = s->past.length};
+    s->state.next_at = sim_add(last.at, s->past.gap);
     s->state.rests_until = stalls_rest_end(log->model, r, &last);
 }
 
@@ -102,7 +118,8 @@ struct next_stall stalls_next(const struct draw_log *log)
         const struct draw_source *s = log->sources[i];
         if (s->state.next_at < next.at)
             next = (struct next_stall){s->state.next_at, i, .is_extra = false};
-        if (s->bias.is_on && s->recurrence->takes_extra_stalls && s->bias.onset < next.at)
+        if (s->bias.is_on && s->recurrence->takes_extra_stalls && s->hazard > 0
+            && s->bias.onset < next.at)
             next = (struct next_stall){s->bias.onset, i, .is_extra = true};
     }
     return next;
@@ -162,4 +179,45 @@ void stalls_begin_short(struct draw_log *log, struct world *w, uint32_t source)
         length = recording->stalls[rng_below(log->random, recording->count)].length;
     if (length <= log->model->scale.timeout)
         begin_occurrence(log, w, source, length);
+}
+
+/* ---- Regular gaps, and who leads ------------------------------------------------------------- */
+
+/* One of several machines with such stalls. */
+static bool has_siblings(const struct everyday *e, uint32_t i)
+{
+    return (i > 0 && e->sources[i - 1].entry == e->sources[i].entry)
+           || (i + 1 < e->source_count && e->sources[i + 1].entry == e->sources[i].entry);
+}
+
+bool stalls_repeat_past(struct draw_log *log, struct world *w, sim_ns *age)
+{
+    const struct rate_model *m = log->model;
+    struct draw_source *oldest = NULL;
+    uint32_t index = 0;
+    for (uint32_t i = 0; i < m->everyday.source_count; i++) {
+        struct draw_source *s = log->sources[i];
+        const bool matters = s->past.length > m->scale.timeout && s->recurrence->degraded == 0
+                             && has_siblings(&m->everyday, i);
+        if (matters && s->past.age < *age && (oldest == NULL || s->past.age > oldest->past.age)) {
+            oldest = s;
+            index = i;
+        }
+    }
+    if (oldest == NULL)
+        return false;
+    *age = oldest->past.age;
+    oldest->past.is_repeated = true;
+    begin_occurrence(log, w, index, oldest->past.length);
+    return true;
+}
+
+void stalls_set_hazards(struct draw_log *log, sim_ns horizon)
+{
+    for (uint32_t i = 0; i < log->model->everyday.source_count; i++) {
+        struct draw_source *s = log->sources[i];
+        const sim_ns part = s->past.gap / GAP_PARTS;
+        if (s->past.is_repeated && part > horizon)
+            s->hazard = s->past.gap - s->past.age <= part ? GAP_PARTS : 0;
+    }
 }

@@ -11,9 +11,18 @@ struct next_stall {
     bool is_extra;
 };
 
+/* Draws the last stall of each source with regular gaps. It must precede stalls_start(). */
+void stalls_draw_past(struct draw_log *log);
+/* Begins the oldest of these stalls that is younger than *age and can have moved the leader, and
+ * sets *age to its own. False: there is none. */
+bool stalls_repeat_past(struct draw_log *log, struct world *w, sim_ns *age);
+
 /* Lets the sources begin now, as if they had always been there. `phase` is the present place in the
  * recordings; it can be negative. */
 void stalls_start(struct draw_log *log, node_id leader, sim_ns now, sim_ns phase);
+/* Who leads depends on the ages of the repeated stalls, so their sources must not have extra ones
+ * at any age. Allows these only near the end of the gap, if the run ends within `horizon`. */
+void stalls_set_hazards(struct draw_log *log, sim_ns horizon);
 struct next_stall stalls_next(const struct draw_log *log);
 /* The world must be at its time. */
 void stalls_begin(struct draw_log *log, struct world *w, struct next_stall stall);

@@ -45,6 +45,9 @@ has 0.2 "$pre_vote, failure_timeout: 3s, hiccups: [{pause: all, every: exponenti
 has 0.19 "$pre_vote, failure_timeout: 2s, network: {latency: 1ms..2ms},
     hiccups: [{pause: all, together: true, every: exponential(10m), for: 'lognormal(300ms, 0.9)'}]"
 
+# The successor is half way to its own stall, so the leader has almost twice as many as any machine.
+estimate "$pre_vote, failure_timeout: 1s, hiccups: [{pause: all, every: 14m..16m, for: 5s..8s}]"
+holds "$rate BETWEEN 130 AND 260"
 # Neither degradation matters without the other one.
 has 660 "algorithm: lease, $three, failure_timeout: 2s, faults: [{every: exponential(4h), for: 1h, latency: exponential(30ms)},
     {every: exponential(4h), for: 1h, slow: all, by: 5x}]"
