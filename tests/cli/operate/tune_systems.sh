@@ -67,7 +67,8 @@ known one-patroni-full
 holds "j -> 'cures' LIKE '%cluster.nodes%' AND j -> '\$.cures[0].removes' LIKE '%outage%'"
 holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_down'"
 # The budget ends in this search. The answer may call the ttl needed only because the next shorter one has failed a trial.
-holds "(SELECT value ->> 'reason' = 'trial' AND value ->> 'trial' NOT NULL FROM json_each(j, '\$.cures[0].needed')
+# Otherwise it must say that this one is untried.
+holds "(SELECT value ->> 'reason' = iif(value ->> 'trial' NOT NULL, 'trial', 'budget') FROM json_each(j, '\$.cures[0].needed')
     WHERE value -> 'set' LIKE '%ttl=60%')"
 # With a preference, longer timeouts are no trade.
 known etcd-slow-disk --set duration=5m --set leader_change_cost=30s
