@@ -117,8 +117,8 @@ static bool has_room(const struct board *b)
     return b->panel_count < USUAL_PANELS && !b->is_bare;
 }
 
-/* The verdict judges whole variants, so a part of one has no rate. Rates that are all too low to show
- * decide nothing. */
+/* The verdict judges whole variants, so a part of one has no rate. Rates that are all too low to
+ * show decide nothing. */
 static bool shows_rates(const struct board_reading *r)
 {
     const struct verdict *v = r->plan->runs->verdict;
