@@ -20,8 +20,10 @@ static double power_of_two(double exponent)
     if (exponent < -128)
         return 0;
     double scale = 0x1p-30;
-    for (; exponent < 0; exponent += 16)
+    while (exponent < 0) {
+        exponent += 16;
         scale *= 0x1p-16;
+    }
     return scale * (double) fixed_scale(INT64_C(1) << 30, (int64_t) (exponent * FIXED_ONE));
 }
 
