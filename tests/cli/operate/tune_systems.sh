@@ -66,10 +66,13 @@ holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_d
 known one-patroni-full
 holds "j -> 'cures' LIKE '%cluster.nodes%' AND j -> '\$.cures[0].removes' LIKE '%outage%'"
 holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_down'"
-# The budget ends in this search. The answer may call the ttl needed only because the next shorter one has failed a trial.
-# Otherwise it must say that this one is untried.
-holds "(SELECT value ->> 'reason' = iif(value ->> 'trial' NOT NULL, 'trial', 'budget') FROM json_each(j, '\$.cures[0].needed')
+# The budget ends in this search, before the trials of the next shorter ttl. So the answer must not call its own ttl needed.
+holds "(SELECT value ->> 'reason' = 'budget' AND value ->> 'trial' ISNULL FROM json_each(j, '\$.cures[0].needed')
     WHERE value -> 'set' LIKE '%ttl=60%')"
+# It may do so only because the next shorter one has failed a trial.
+known one-patroni-full --budget 2d
+holds "(SELECT value ->> 'reason' = 'trial' AND value ->> 'trial' NOT NULL FROM json_each(j, '\$.cures[0].needed')
+    WHERE value -> 'set' LIKE '%ttl=50%')"
 # With a preference, longer timeouts are no trade.
 known etcd-slow-disk --set duration=5m --set leader_change_cost=30s
 rules choose '*election-timeout=*'
