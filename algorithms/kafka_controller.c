@@ -405,6 +405,5 @@ const struct algorithm kafka_controller_algorithm = {
     .natural_guard = guard_by_fencing, /* ZooKeeper and the brokers check the controller epoch */
     .timing = zookeeper_timing,
     .view_lacks = VIEW_VOTE | VIEW_LOG,
-    .has_fixed_phase = true, /* ClientCnxn pings a fixed time after its last request */
     .facts = &facts,
 };

@@ -157,6 +157,13 @@ static void operator_starts(struct manual_failover_state *s, struct node *self,
     sim_assert(s->epoch > 0);
     sim_assert(s->primary < s->count);
     check_members(s, self);
+    const sim_ns phase = notes == NULL ? node_phase(self, s->config->check_interval) : 0;
+    if (phase == 0)
+        return;
+    /* The seed shortens the first interval, so its check may still be on its way afterwards. */
+    node_set_timer(self, MANUAL_TIMER_CHECK, s->config->check_interval - phase);
+    for (node_id id = 0; id < s->count; id++)
+        s->missed[id] = 0;
 }
 
 /* ---- A member -------------------------------------------------------------------------------- */

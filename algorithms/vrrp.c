@@ -118,14 +118,17 @@ static void lead(struct vrrp *v, struct node *self, enum campaign_reason why)
     sim_assert(v->number > 0);
 }
 
-/* vrrp_state_master_tx() */
+/* vrrp_state_master_tx(). A real first master has been running for any time, so the seed draws the
+ * phase of its advertisements. */
 static void become_master(struct vrrp *v, struct node *self)
 {
     sim_assert(v->master != v->self);
     lead(v, self, v->reason);
     v->preempt_at = 0;
     advertise(v, self, v->priority);
-    node_set_timer(self, VRRP_TIMER_ADVERT, v->config->advert_int);
+    const sim_ns interval = v->config->advert_int;
+    const sim_ns phase = v->number == 1 ? node_phase(self, interval) : 0;
+    node_set_timer(self, VRRP_TIMER_ADVERT, interval - phase);
 }
 
 static void follow(struct vrrp *v, struct node *self, node_id master, uint64_t number)
@@ -537,6 +540,5 @@ const struct algorithm vrrp_algorithm = {
     .needs = needs_nobody,
     .health_rule = health_rule,
     .view_lacks = VIEW_VOTE | VIEW_LOG,
-    .has_fixed_phase = true, /* a new master sets its Adver_Timer (RFC 5798, 6.4.2) */
     .facts = &facts,
 };

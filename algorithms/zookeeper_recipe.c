@@ -331,6 +331,5 @@ const struct algorithm zookeeper_recipe_algorithm = {
     .serves_without_store = true,
     .timing = zookeeper_timing,
     .view_lacks = VIEW_VOTE | VIEW_LOG,
-    .has_fixed_phase = true, /* ClientCnxn pings a fixed time after its last request */
     .facts = &facts,
 };

@@ -288,7 +288,10 @@ void global_lead(struct hierarchical *h, struct node *self)
     h->tries = 0;
     detector_leader(&h->detector, self);
     node_lead(self, h->durable.term);
-    node_set_timer(self, HIERARCHICAL_TIMER_QUORUM, h->config->global_election_timeout.min);
+    /* The seed draws the phase of the first leader's checks. An earlier one could miss answers. */
+    const sim_ns window = h->config->global_election_timeout.min;
+    const sim_ns phase = h->durable.term == 1 ? node_phase(self, window) : 0;
+    node_set_timer(self, HIERARCHICAL_TIMER_QUORUM, sim_add(window, phase));
     beat(h, self);
     if (h->regional_role == ROLE_LEADER)
         regional_beat(h, self);

@@ -88,12 +88,6 @@ static void found_group(struct invitation *v, struct node *self, enum campaign_r
     node_vote(self, v->group, v->self);
 }
 
-static sim_ns members_timeout(const struct invitation_config *c)
-{
-    sim_assert(c->attempts > 0);
-    return sim_times(sim_add(c->watch_interval, sim_times(c->answer_timeout, c->attempts)), 2);
-}
-
 /* The group is complete. Its coordinator leads it, if the group is large enough. */
 static void begin_group(struct invitation *v, struct node *self)
 {
@@ -107,12 +101,14 @@ static void begin_group(struct invitation *v, struct node *self)
         node_follow(self, v->group, NODE_NONE);
     node_set_timer(self, INVITATION_TIMER_CHECK, v->config->check_interval);
     if (v->config->require_majority && v->leads)
-        node_set_timer(self, INVITATION_TIMER_MEMBERS, members_timeout(v->config));
+        node_set_timer(self, INVITATION_TIMER_MEMBERS,
+                       invitation_shifted(v, invitation_members_timeout(v->config)));
 }
 
 /* "Recovery": a node that has lost its coordinator founds a group of its own. */
 static void recover(struct invitation *v, struct node *self, enum step_down_reason why)
 {
+    v->shift = 0;
     leave_group(v, self, why);
     found_group(v, self, CAMPAIGN_TIMEOUT);
     begin_group(v, self);
@@ -165,7 +161,7 @@ static void plan_merge(struct invitation *v, struct node *self)
             && (best == NODE_NONE || invitation_outranks(self, id, best)))
             best = id;
     if (best == NODE_NONE)
-        node_set_timer(self, INVITATION_TIMER_CHECK, v->config->check_interval);
+        node_set_timer(self, INVITATION_TIMER_CHECK, invitation_next_search(v));
     else
         node_set_timer(self, INVITATION_TIMER_MERGE,
                        sim_times(v->config->merge_delay, invitation_ranks_below(self, best)));
@@ -304,7 +300,7 @@ static void join(struct invitation *v, struct node *self, bool leads)
     if (v->leads)
         detector_leader(&v->detector, self);
     node_follow(self, v->group, v->leads ? v->coordinator : NODE_NONE);
-    node_set_timer(self, INVITATION_TIMER_WATCH, v->config->watch_interval);
+    node_set_timer(self, INVITATION_TIMER_WATCH, invitation_shifted(v, v->config->watch_interval));
 }
 
 static void on_ready(struct invitation *v, struct node *self, const struct invitation_ready *m)
@@ -393,7 +389,7 @@ static void on_members_timer(struct invitation *v, struct node *self)
     if (!is_large_enough(v))
         recover(v, self, STEP_DOWN_LOST_QUORUM);
     else
-        node_set_timer(self, INVITATION_TIMER_MEMBERS, members_timeout(v->config));
+        node_set_timer(self, INVITATION_TIMER_MEMBERS, invitation_members_timeout(v->config));
 }
 
 /* ---- A coordinator that stops ---------------------------------------------------------------- */
@@ -503,6 +499,8 @@ static void on_start(void *state, struct node *self, const void *config, const v
                    v->sets + (size_t) INVITATION_SETS * invitation_words(v->count));
     if (durable != NULL)
         v->durable = *(const struct invitation_durable *) durable;
+    else
+        v->shift = node_phase(self, SIM_FOREVER);
     found_group(v, self, durable != NULL ? CAMPAIGN_TAKEOVER : CAMPAIGN_TIMEOUT);
     begin_group(v, self);
 }
@@ -588,6 +586,5 @@ const struct algorithm invitation_algorithm = {
     .needs = invitation_needs,
     .timing = invitation_timing,
     .view_lacks = VIEW_LOG,
-    .has_fixed_phase = true, /* IceStorm's members begin to ask when they join */
     .facts = &invitation_facts,
 };

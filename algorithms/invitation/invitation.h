@@ -85,7 +85,11 @@ struct invitation {
     node_id self, count, coordinator;
     uint32_t up_count, expected; /* members except itself; nodes that may still accept */
     uint32_t unanswered;         /* questions to the coordinator without an answer */
+    /* Real timers begin when a node joins, which lies any time back. So the seed shifts those of
+     * the first groups, on all nodes by this time. 0 once the node has lost a group. */
+    sim_ns shift;
     uint8_t phase;
+    bool has_shifted_search;
     bool leads; /* its group has a leader, which is the group's coordinator */
     struct detector detector;
     /* Three sets of nodes (see INVITATION_UP), then the memory that `detector` uses. */
@@ -140,6 +144,12 @@ const char *invitation_check(const void *config, unsigned nodes, const char **op
 uint32_t invitation_promises_with(const void *config, unsigned nodes);
 sim_ns invitation_election_timeout(const void *config, unsigned nodes);
 sim_ns invitation_liveness_bound(const void *config, unsigned nodes);
+/* How often a coordinator with `require_majority` counts its members. */
+sim_ns invitation_members_timeout(const struct invitation_config *c);
+/* The first period of a timer that begins with a group; see `shift`. */
+sim_ns invitation_shifted(const struct invitation *v, sim_ns period);
+/* How long a coordinator that has found no other one waits for its next search. */
+sim_ns invitation_next_search(struct invitation *v);
 /* By priority, then by number. */
 bool invitation_outranks(const struct node *self, node_id a, node_id b);
 /* How many ranks this node is below `best`; 0 if it ranks higher. */

@@ -82,6 +82,28 @@ sim_ns invitation_liveness_bound(const void *config, unsigned nodes)
 
 /* ---- Ranks ----------------------------------------------------------------------------------- */
 
+sim_ns invitation_members_timeout(const struct invitation_config *c)
+{
+    sim_assert(c->attempts > 0);
+    return sim_times(sim_add(c->watch_interval, sim_times(c->answer_timeout, c->attempts)), 2);
+}
+
+sim_ns invitation_shifted(const struct invitation *v, sim_ns period)
+{
+    sim_assert(period > 0);
+    return period - v->shift % period;
+}
+
+/* The searches are shifted once all nodes are in the group, so that no merge waits for that. */
+sim_ns invitation_next_search(struct invitation *v)
+{
+    const struct invitation_config *c = v->config;
+    if (v->has_shifted_search || v->up_count + 1 < v->count)
+        return c->check_interval;
+    v->has_shifted_search = true;
+    return sim_add(c->check_interval, v->shift % sim_add(c->check_interval, c->answer_timeout));
+}
+
 bool invitation_outranks(const struct node *self, node_id a, node_id b)
 {
     sim_assert(a != b);

@@ -3,20 +3,13 @@
 #include "algorithms/lease/elector.h"
 #include "algorithms/lease/knowledge.h"
 #include "algorithms/lease/store.h"
+#include "algorithms/shared/race.h"
 
 /* With `campaigns: manual`, a candidate still reads the lease, so that it knows the leader and the
  * end of the lease. */
 static bool may_write(const struct elector *e, const struct node *self)
 {
     return e->phase != ELECTOR_ACQUIRING || e->is_asked || node_may_campaign(self);
-}
-
-/* setObservedRecord() */
-static void set_observed(struct elector *e, struct node *self, const struct lease_record *record)
-{
-    e->observed = *record;
-    e->has_observed = true;
-    e->observed_time = node_monotonic(self);
 }
 
 /* ---- Requests ------------------------------------------------------------------------------ */
@@ -174,9 +167,14 @@ static void renewed(struct elector *e, struct node *self)
         node_lead(self, e->term);
     }
     node_clear_timer(self, TIMER_DEADLINE);
-    node_set_timer(self, TIMER_RETRY, e->config->retry_period);
+    /* A real first leader has been renewing for any time, so the seed draws its phase. */
+    sim_ns wait = e->config->retry_period;
+    if (e->term == 1 && !e->has_renewed)
+        wait -= node_phase(self, wait);
+    node_set_timer(self, TIMER_RETRY, wait);
+    e->has_renewed = true;
     e->polling = e->overdue = false;
-    lead_for(e, self, sim_add(e->config->retry_period, lease_longest_renewal(e->config)));
+    lead_for(e, self, sim_add(wait, lease_longest_renewal(e->config)));
 }
 
 static void end_try(struct elector *e, struct node *self, bool success)
@@ -548,7 +546,11 @@ void elector_start(struct elector *e, struct node *self, const struct lease_conf
     sim_assert(!node_is_service(self));
     e->config = config;
     begin_process(e, self);
-    begin_try(e, self);
+    const sim_ns delay = race_delay(self);
+    if (delay > 0)
+        node_set_timer(self, TIMER_RETRY, delay);
+    else
+        begin_try(e, self);
 }
 
 void elector_campaign(struct elector *e, struct node *self)

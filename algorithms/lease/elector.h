@@ -33,6 +33,7 @@ struct elector {
     bool yields;   /* gives the lease back because it is busy, and stays a candidate */
     bool works_on; /* acts as leader until the release has ended */
     bool is_asked; /* the fault `campaign` began the present attempt */
+    bool has_renewed;
 
     struct lease_record observed; /* observedRecord */
     sim_ns observed_time;

@@ -64,4 +64,13 @@ static inline uint64_t present_term(const struct elector *e)
     return e->has_observed ? term_of(&e->observed) : 0;
 }
 
+/* setObservedRecord() */
+static inline void set_observed(struct elector *e, struct node *self,
+                                const struct lease_record *record)
+{
+    e->observed = *record;
+    e->has_observed = true;
+    e->observed_time = node_monotonic(self);
+}
+
 #endif

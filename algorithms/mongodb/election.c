@@ -34,6 +34,7 @@ void mongodb_hear_primary(struct mongodb *m, struct node *self, node_id from, bo
 {
     sim_assert(m->role != ROLE_LEADER);
     sim_assert(m->rhythm > 0);
+    m->noop_shift = 0; /* another member is the first primary */
     if (from != m->primary) {
         detector_leader(&m->detector, self);
         mongodb_arm_election(m, self);

@@ -320,6 +320,8 @@ static void on_start(void *state, struct node *self, const void *config, const v
     m->durable.voted_for = NODE_NONE;
     if (durable != NULL)
         m->durable = *(const struct mongodb_durable *) durable;
+    else
+        m->heartbeat_shift = m->noop_shift = node_phase(self, SIM_FOREVER);
     sim_assert(m->durable.vote_term == 0 || m->durable.voted_for < m->count);
     m->term = raft_log_last_term(&m->durable.log);
     if (m->durable.vote_term > m->term)

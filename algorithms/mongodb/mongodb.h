@@ -157,7 +157,10 @@ struct mongodb {
     enum mongodb_reason takeover; /* of the scheduled takeover; 0: none */
     bool stepping_down, stopping; /* stopping: it hands over, and then answers until it ends */
     struct detector detector;
-    sim_ns rhythm;                   /* time between the latest heartbeats and the next ones */
+    sim_ns rhythm; /* time between the latest heartbeats and the next ones */
+    /* The first election of a real set lies any time back. So the seed shifts these timers once,
+     * on all members by the same time. */
+    sim_ns heartbeat_shift, noop_shift;
     struct mongodb_member members[]; /* the memory of `detector` lies behind them */
 };
 
@@ -199,7 +202,7 @@ static inline bool mongodb_same(struct mongodb_optime a, struct mongodb_optime b
 static inline struct mongodb_optime mongodb_last(const struct mongodb *m)
 {
     const struct raft_log *log = &m->durable.log;
-    return (struct mongodb_optime){raft_log_last_term(log), raft_log_last(log)};
+    return (struct mongodb_optime) {raft_log_last_term(log), raft_log_last(log)};
 }
 
 /* mongodb.c: members and terms */

@@ -502,8 +502,10 @@ static bool append(struct mongodb *m, struct node *self)
         report(m, self, m->self, m->self, mongodb_last(m));
     else
         m->members[m->self].durable = mongodb_last(m);
-    if (m->config->noop_interval > 0)
-        node_set_timer(self, MONGODB_TIMER_NOOP, m->config->noop_interval);
+    const sim_ns interval = m->config->noop_interval;
+    if (interval > 0)
+        node_set_timer(self, MONGODB_TIMER_NOOP, interval - m->noop_shift % interval);
+    m->noop_shift = 0;
     serve_all(m, self);
     return true;
 }

@@ -1,5 +1,6 @@
 /* A member: Patroni's loop (ha.py, _run_cycle()), and PostgreSQL as a primary or a replica. */
 #include "algorithms/patroni/patroni.h"
+#include "algorithms/shared/race.h"
 
 #define REPLICATION_SILENCE (10 * SECOND)
 #define API_PERIOD (500 * MILLISECOND) /* the REST API looks whether it shall end: socketserver */
@@ -93,6 +94,15 @@ void patroni_demote(struct patroni_member *m, struct node *self, enum step_down_
     announce(m, self, NODE_NONE);
 }
 
+/* All loops count from the race for the leader key (schedule_next_run()). The first race of a real
+ * cluster lies any time back, so the seed shifts the loops once, and all by the same time. */
+static void shift_loop(struct patroni_member *m, struct node *self)
+{
+    if (m->loop_phase > 0 && m->cluster.term == 1)
+        node_set_timer(self, PATRONI_TIMER_LOOP, m->config->loop_wait - m->loop_phase);
+    m->loop_phase = 0;
+}
+
 void patroni_promote(struct patroni_member *m, struct node *self)
 {
     sim_assert(m->cluster.leader == m->self);
@@ -106,6 +116,7 @@ void patroni_promote(struct patroni_member *m, struct node *self)
     m->led = m->cluster.term;
     m->primary = NODE_NONE;
     node_lead(self, m->led);
+    shift_loop(m, self);
 }
 
 /* follow(): a replica of the member that the leader key names. Without a leader key, it stays with
@@ -174,6 +185,7 @@ static void begin_loop(struct patroni_member *m, struct node *self)
     } else if (m->cluster.leader == NODE_NONE) {
         patroni_race(m, self);
     } else {
+        shift_loop(m, self);
         patroni_follow(m, self);
         patroni_end_loop(m, self);
     }
@@ -223,6 +235,16 @@ static void on_answer(struct patroni_member *m, struct node *self, bool granted)
         patroni_end_loop(m, self);
 }
 
+/* All members get the news of the leader key at once, and may race for it. */
+static void wake(struct patroni_member *m, struct node *self)
+{
+    const sim_ns delay = race_delay(self);
+    if (delay > 0)
+        node_set_timer(self, PATRONI_TIMER_LOOP, delay);
+    else
+        begin_loop(m, self);
+}
+
 /* An answer of the store, or news of the leader key. News end the wait for the next loop. */
 static void on_cluster(struct patroni_member *m, struct node *self, const struct patroni_cluster *c)
 {
@@ -242,7 +264,7 @@ static void on_cluster(struct patroni_member *m, struct node *self, const struct
         return;
     }
     if (news && m->step == PATRONI_IDLE)
-        begin_loop(m, self);
+        wake(m, self);
     else if (news && c->leader != m->self) /* its own name is the end of this loop's work */
         m->wakes = true;
 }
@@ -469,7 +491,9 @@ void patroni_member_start(struct patroni_member *m, struct node *self,
     m->is_empty = config->check_data_directory && durable == NULL && node_was_wiped(self);
     m->request = 1 + node_random(self, UINT32_MAX); /* no answer to an earlier process counts */
     m->request <<= 20;
-    node_set_timer(self, PATRONI_TIMER_REPLICATION, PATRONI_REPLICATION_PERIOD);
+    m->loop_phase = durable == NULL ? node_phase(self, config->loop_wait) : 0;
+    node_set_timer(self, PATRONI_TIMER_REPLICATION,
+                   PATRONI_REPLICATION_PERIOD - node_phase(self, PATRONI_REPLICATION_PERIOD));
     begin_loop(m, self);
 }
 

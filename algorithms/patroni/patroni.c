@@ -415,6 +415,5 @@ const struct algorithm patroni_algorithm = {
     .timing = timing,
     .obeys = OBEYS_TRANSFER,
     .view_lacks = VIEW_VOTE | VIEW_COMMIT,
-    .has_fixed_phase = true, /* schedule_next_run() counts from the wake-up for the race */
     .facts = &patroni_facts,
 };

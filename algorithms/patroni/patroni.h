@@ -173,6 +173,7 @@ struct patroni_member {
     node_id followed; /* whom it has announced, and in which term */
     uint64_t followed_term;
     sim_ns renewed_at; /* 0: this process has not renewed the key yet */
+    sim_ns loop_phase; /* by which the first leader shifts its loop; 0 after that */
     enum patroni_step step;
     bool wakes;        /* something changed during the loop: the next one begins at once */
     uint64_t request;  /* number of the latest request; answers to earlier ones are ignored */

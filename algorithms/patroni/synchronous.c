@@ -76,12 +76,22 @@ static bool is_better(const struct patroni_member *m, struct node *self, node_id
     return patroni_streams(m, self)[a].index > patroni_streams(m, self)[b].index;
 }
 
+/* Equal replicas keep the order of pg_stat_replication, which is arbitrary. Each of them has the
+ * same chance. */
 static node_id pick_standby(const struct patroni_member *m, struct node *self)
 {
     node_id best = NODE_NONE;
-    for (node_id id = 0; id < m->count; id++)
-        if (can_be_standby(m, self, id) && (best == NODE_NONE || is_better(m, self, id, best)))
+    uint32_t equals = 0;
+    for (node_id id = 0; id < m->count; id++) {
+        if (!can_be_standby(m, self, id))
+            continue;
+        if (best == NODE_NONE || is_better(m, self, id, best)) {
             best = id;
+            equals = 1;
+        } else if (!is_better(m, self, best, id) && node_random(self, ++equals) == 0) {
+            best = id;
+        }
+    }
     return best;
 }
 

@@ -145,14 +145,17 @@ static bool is_suitable(const struct sentinel *s, struct node *self, node_id id)
            && sentinel_since(s, i->informed_at) <= info_max && i->link_down <= link_down_max;
 }
 
-/* compareSlavesForPromotion(). In Redis, the last tie-breaker is the run id, which is random. */
+/* compareSlavesForPromotion(). The last tie-breaker is the run id, which is random. */
 static bool is_better(const struct sentinel *s, struct node *self, node_id a, node_id b)
 {
     sim_assert(a != b);
     int32_t x = node_priority(self, a), y = node_priority(self, b);
     if (x != y)
         return x > y;
-    return sentinel_instance(s, a)->offset > sentinel_instance(s, b)->offset;
+    const struct sentinel_instance *one = sentinel_instance(s, a), *other = sentinel_instance(s, b);
+    if (one->offset != other->offset)
+        return one->offset > other->offset;
+    return one->run_id < other->run_id;
 }
 
 static node_id select_replica(const struct sentinel *s, struct node *self)

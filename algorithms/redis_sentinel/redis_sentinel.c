@@ -70,6 +70,7 @@ static const struct field info_fields[] = {
     MESSAGE_FIELD(struct redis_info_reply, master, FIELD_NODE),
     MESSAGE_FIELD(struct redis_info_reply, link_up, FIELD_BOOL),
     MESSAGE_FIELD(struct redis_info_reply, link_down, FIELD_SIGNED),
+    MESSAGE_FIELD(struct redis_info_reply, run_id, FIELD_COUNT),
 };
 static const struct field replicaof_fields[] = {
     MESSAGE_FIELD(struct redis_replicaof, epoch, FIELD_TERM),

@@ -47,6 +47,7 @@ struct redis_info_reply {
     /* for how long a replica has been cut off from its master; -1 s: it never had a connection */
     sim_ns link_down;
     node_id master; /* whom it replicates; itself: it is a master */
+    uint32_t run_id;
     bool link_up;
 };
 struct redis_replicaof { /* REPLICAOF; if `master` is the receiver: REPLICAOF NO ONE */
@@ -94,6 +95,7 @@ struct redis_server {
     const struct redis_sentinel_config *config;
     union redis_sentinel_durable durable;
     node_id self, count;
+    uint32_t run_id;     /* random, for the life of the process */
     uint64_t led;        /* the latest epoch in which it accepted writes */
     bool writable;       /* a master that accepts writes: in Conclave's words, it leads */
     bool unannounced;    /* it was promoted, and no sentinel has told the clients yet */
@@ -138,6 +140,7 @@ struct sentinel_instance {
     /* a server, as INFO says */
     sim_ns informed_at, link_down, role_since, master_since;
     node_id replicates; /* itself: it is a master; NODE_NONE: not known yet */
+    uint32_t run_id;
     uint64_t offset;
     enum sentinel_reconfiguration reconfiguration;
     sim_ns reconfigured_at;
@@ -168,8 +171,9 @@ struct sentinel {
     struct sentinel_instance *instances;
     node_id voted_for; /* in vote_epoch; forgotten when the process ends */
     uint32_t questions;
-    sim_ns previous_tick, tilt_since; /* SENTINEL_NEVER: acts normally */
-    sim_ns idle_until;                /* so long, ticks have nothing to do unless news come */
+    sim_ns previous_tick, tilt_since;       /* SENTINEL_NEVER: acts normally */
+    sim_ns idle_until;                      /* so long, ticks have nothing to do unless news come */
+    sim_ns shifts_pings_at, shifts_info_at; /* see sentinel_shift_periods(); SIM_FOREVER: done */
 
     bool objectively_down, requested;
     enum failover_state failover;
@@ -206,6 +210,11 @@ void sentinel_order(struct sentinel *s, struct node *self, node_id server, node_
 
 /* watch.c: PING, INFO and hello messages, and who is down */
 void sentinel_watch(struct sentinel *s, struct node *self, node_id id);
+/* Real sentinels have been running for any time, so each has its own phase of PING and of INFO.
+ * The first function draws a time within each first period. The second then sends one extra round,
+ * from which the later periods count. */
+void sentinel_draw_phases(struct sentinel *s, struct node *self);
+void sentinel_shift_periods(struct sentinel *s, struct node *self);
 void sentinel_check_down(struct sentinel *s, node_id id);
 /* Until when no message to this node is due; SENTINEL_NEVER if the node does not answer. So long,
  * sentinel_watch() has nothing to do, and neither has sentinel_check_down() unless the node is the

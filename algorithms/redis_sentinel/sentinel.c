@@ -131,6 +131,7 @@ void sentinel_on_tick(struct sentinel *s, struct node *self)
     begin_callback(s, self);
     set_tick(self);
     check_tilt(s);
+    sentinel_shift_periods(s, self);
     if (s->now <= s->idle_until)
         return;
     sim_ns due = watch_all(s, self);
@@ -225,5 +226,6 @@ void sentinel_start(struct sentinel *s, struct node *self,
             forget_instance(s, id);
             s->instances[id].published_at -= phase;
         }
+    sentinel_draw_phases(s, self);
     set_tick(self);
 }

@@ -232,6 +232,7 @@ static void answer_info(const struct redis_server *s, struct node *self, node_id
 {
     struct redis_info_reply m = {.position = s->durable.server.position,
                                  .master = s->durable.server.master,
+                                 .run_id = s->run_id,
                                  .link_up = s->link_up};
     if (!is_master(s) && !s->link_up)
         m.link_down = s->link_lost_at == SENTINEL_NEVER ? NEVER_CONNECTED
@@ -317,6 +318,7 @@ void redis_server_start(struct redis_server *s, struct node *self,
         ask_master(s, self, true);
     /* Real servers start at different moments, so their periods differ in phase. */
     node_set_timer(self, REDIS_TIMER_REPLICATION, (sim_ns) node_random(self, REPLICATION_PERIOD));
+    s->run_id = (uint32_t) node_random(self, UINT32_MAX);
 }
 
 void redis_server_stop(struct redis_server *s, struct node *self)

@@ -86,6 +86,33 @@ void sentinel_watch(struct sentinel *s, struct node *self, node_id id)
         publish(s, self, id);
 }
 
+void sentinel_draw_phases(struct sentinel *s, struct node *self)
+{
+    s->shifts_pings_at = s->now + node_random_range(self, (struct sim_range){0, ping_period(s)});
+    s->shifts_info_at
+        = sim_add(s->now, node_random_range(self, (struct sim_range){0, s->config->info_period}));
+}
+
+void sentinel_shift_periods(struct sentinel *s, struct node *self)
+{
+    const bool pings = s->now >= s->shifts_pings_at, asks = s->now >= s->shifts_info_at;
+    if (!pings && !asks)
+        return;
+    for (node_id id = 0; id < s->total; id++) {
+        if (id == s->self || !sentinel_instance(s, id)->connected)
+            continue;
+        if (asks && id < s->servers)
+            ask(s, self, id, REDIS_INFO);
+        if (pings)
+            ping(s, self, id);
+    }
+    if (pings)
+        s->shifts_pings_at = SIM_FOREVER;
+    if (asks)
+        s->shifts_info_at = SIM_FOREVER;
+    s->idle_until = SENTINEL_NEVER;
+}
+
 /* ---- Who is down ----------------------------------------------------------------------------- */
 
 /* A connection on which a PING has waited for half of down_after is closed, and opened again. */
@@ -208,6 +235,7 @@ void sentinel_on_info(struct sentinel *s, struct node *self, node_id from,
     i->replicates = info->master;
     if (!is_master) /* only a replica reports slave_repl_offset */
         i->offset = info->position.index;
+    i->run_id = info->run_id;
     i->link_down = info->link_down;
     i->informed_at = now;
     if (s->tilt_since != SENTINEL_NEVER || from == s->durable.sentinel.master)

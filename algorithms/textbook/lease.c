@@ -37,6 +37,7 @@ struct elector {
     sim_ns renew_time;             /* what this attempt writes */
     enum step step;
     uint64_t request;
+    bool has_renewed;
 };
 
 enum { RETRY_TIMER, RENEW_TIMER, REQUEST_TIMER, DEADLINE_TIMER };
@@ -154,7 +155,11 @@ static void on_written(struct elector *e, struct node *self, struct record writt
     e->record = written;
     e->changed_at = node_monotonic(self);
     node_clear_timer(self, DEADLINE_TIMER);
-    rest(e, self, RENEW_TIMER, acquired ? 0 : e->options->retry_period);
+    sim_ns wait = acquired ? 0 : e->options->retry_period;
+    if (written.term == 1 && !e->has_renewed) /* the seed draws the first leader's phase */
+        wait -= node_phase(self, wait);
+    e->has_renewed |= !acquired;
+    rest(e, self, RENEW_TIMER, wait);
 }
 
 /* A real program exits now, and its supervisor starts it again. So it forgets the record. */

@@ -1,6 +1,8 @@
 /* A client's side of a session: connecting, asking, pinging, closing. */
 #include "algorithms/shared/zookeeper/session.h"
 
+#include "algorithms/shared/race.h"
+
 /* hostProvider.next(1000): the pause after all servers have been tried in vain. startConnect() adds
  * a random time before each attempt, unless the client has never been connected. */
 #define REST SECOND
@@ -8,13 +10,18 @@
 
 /* ---- Sending ------------------------------------------------------------------------------- */
 
+/* ClientCnxn pings a fixed time after its last packet. A real client has been running for any time,
+ * so the seed draws the time of the first ping. */
 static void transmit(struct zookeeper_session *z, struct node *self, unsigned kind,
                      const struct zookeeper_request *m)
 {
     sim_assert(z->server < node_service_count(self));
     sim_assert(z->phase != SESSION_CLOSED);
     node_send(self, node_count(self) + z->server, kind, m);
-    node_set_timer(self, TIMER_ZOOKEEPER_PING, zookeeper_read_timeout(z->config) / 2);
+    const sim_ns period = zookeeper_read_timeout(z->config) / 2;
+    z->has_phase |= kind == ZOOKEEPER_PING;
+    const sim_ns phase = z->has_phase ? 0 : node_phase(self, period);
+    node_set_timer(self, TIMER_ZOOKEEPER_PING, period - phase);
 }
 
 static void expect_answer(struct zookeeper_session *z, struct node *self)
@@ -122,7 +129,14 @@ void session_open(struct zookeeper_session *z, struct node *self)
     z->tried = 0;
     z->watch = (struct zookeeper_watch){0};
     z->guid = 1 + node_random(self, UINT64_MAX - 1);
-    connect_to(z, self, (uint32_t) node_random(self, node_service_count(self))); /* shuffled */
+    z->server = (uint32_t) node_random(self, node_service_count(self)); /* shuffled */
+    const sim_ns delay = race_delay(self);
+    if (delay == 0) {
+        connect_to(z, self, z->server);
+        return;
+    }
+    z->phase = SESSION_RESTING;
+    node_set_timer(self, TIMER_ZOOKEEPER_RECONNECT, delay);
 }
 
 bool session_close(struct zookeeper_session *z, struct node *self)

@@ -43,6 +43,7 @@ struct zookeeper_session {
     struct zookeeper_request request; /* the last; waits for an answer while `busy` */
     unsigned request_kind;
     bool busy, pinged;
+    bool has_phase; /* this process has sent its first ping */
 };
 
 void session_init(struct zookeeper_session *z, struct node *self,

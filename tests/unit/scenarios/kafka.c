@@ -147,7 +147,7 @@ Test(kafka, the_centre_of_a_star_leads_when_the_leaf_has_resigned_unless_its_log
 
 /* ---- The system ------------------------------------------------------------------------------ */
 
-/* The mean of a metric over 40 seeds. */
+/* The mean of a metric over 400 seeds. */
 static double mean_of(const char *fault, const char *metric, const char *option, const char *value)
 {
     const struct override set[] = {{"faults", fault}, {option, value}};
@@ -157,13 +157,13 @@ static double mean_of(const char *fault, const char *metric, const char *option,
                  "duration: 45s\nsettle: 0s\nsystem: kafka 4.0\ncluster: {nodes: 3}\n"
                  "network: {latency: 800us}\n",
                  set, option != NULL ? 2 : 1);
-    for (uint64_t seed = 1; seed <= 40; seed++) {
+    for (uint64_t seed = 1; seed <= 400; seed++) {
         running_run(&r, seed);
         running_assert_safe(&r);
         sum += running_metric(&r, metric);
     }
     running_close(&r);
-    return sum / 40;
+    return sum / 400;
 }
 
 Test(kafka, the_handling_time_puts_the_candidates_out_of_step)

@@ -177,7 +177,7 @@ Test(measurements, a_store_that_restarts_with_its_data_still_orders_the_leaders)
         "duration: 300s\nworkload: {interval: 500ms, guard: none}\n"
         "faults: [{at: 3s, for: 100ms, crash: store}, {at: 20s, for: 100s, crash: leader},\n"
         "  {at: 19s, when: n1 campaigns, for: 50s, pause: it}]\n",
-        1);
+        3);
     cr_assert_eq(result->leadership_count, 3);
     cr_assert_lt(result->leaderships[2].term, result->leaderships[1].term);
     cr_expect_eq(metric("elections"), 1);
@@ -232,7 +232,7 @@ Test(measurements, candidacies_that_late_messages_cause_belong_to_the_start)
 
 Test(measurements, a_slow_network_does_not_put_a_failover_into_the_start)
 {
-    run(LEASE "duration: 120s\nnetwork: {transport: datagram, latency: 'lognormal(1s, 1.5)'}\n", 1);
+    run(LEASE "duration: 120s\nnetwork: {transport: datagram, latency: 'lognormal(1s, 1.5)'}\n", 6);
     cr_assert_gt(election(2)->vacant, 30 * SECOND);
     cr_expect_neq(election(2)->trigger, TRIGGER_STARTUP);
     cr_expect_eq(metric("elections"), 1);

@@ -1,9 +1,12 @@
-/* Patroni's synchronous_mode, as its clients see it. n1 leads, and n2 becomes its standby. */
+/* Patroni's synchronous_mode, as its clients see it. */
 #include <criterion/criterion.h>
 
 #include "tests/unit/scenarios/running.h"
 
 static struct running r;
+
+/* With this seed, n1 leads, n2 becomes its standby, and a loop begins shortly before 60 s. */
+constexpr uint64_t SEED = 43;
 
 #define CLUSTER                                                                                    \
     "duration: 4m\ncluster: {nodes: 3}\nsystem: patroni\nnetwork: {latency: 1ms}\n"                \
@@ -15,7 +18,7 @@ static const struct run_result *run(const char *mode, const char *strict, const 
                                        {"patroni.synchronous_mode_strict", strict},
                                        {"faults", faults}};
     running_open(&r, CLUSTER, changes, sizeof changes / sizeof *changes);
-    const struct run_result *result = running_run(&r, 1);
+    const struct run_result *result = running_run(&r, SEED);
     cr_assert_eq(result->leaderships[0].node, 0);
     return result;
 }

@@ -142,7 +142,7 @@ Test(system_rules, patroni_opens_a_new_connection_within_retry_timeout)
            0, 0);
 }
 
-/* The loop begins at 30 s, and its request fails after a third of retry_timeout. Patroni then asks
+/* A loop begins 10 ms into the partition, and fails after a third of retry_timeout. Patroni asks
  * for a connection 1.67, 2.67 and 3.67 s after the begin. The last time leaves it a second only if
  * it sleeps for less than 0.33 s. */
 Test(system_rules, patroni_waits_a_second_for_each_new_connection)
@@ -150,7 +150,8 @@ Test(system_rules, patroni_waits_a_second_for_each_new_connection)
 #define SHORT_CUT(lasting)                                                                         \
     THREE("patroni 3.0.2")                                                                         \
     "patroni: {ttl: 13, loop_wait: 3, retry_timeout: 5}\n"                                         \
-    "faults: [{at: 29.99s, for: " lasting ", isolate: leader}]\n"
+    "steps: [{wait: 27s}, {wait: leader sends Renew}, {wait: 2.99s}, {for: " lasting               \
+    ", isolate: leader}]\n"
     always(SHORT_CUT("2.65s"), "elections", 0, 0);
     cr_expect_geq(runs_with(SHORT_CUT("2.75s"), "elections", 1, 9), SEEDS / 2);
 }

@@ -140,12 +140,13 @@ Test(todays_systems, a_kubernetes_holder_whose_messages_to_all_are_held_up_loses
 }
 
 /* Since client-go 0.34. The real code did this in 4 of 12 runs. In one run, two leaders acted for
- * 10 s. */
+ * 10 s. Its hold began 70 ms before a renewal, as this one does. */
 Test(todays_systems, a_late_kubernetes_release_gives_back_the_next_leaders_lease)
 {
-    struct measurements f
-        = measure(RELEASES "faults: [{at: 30s, for: 15s, hold: {from: leader, to: s1}}]\n",
-                  "leader_overlap_time", 200);
+    struct measurements f = measure(
+        RELEASES "steps: [{wait: 28s}, {wait: leader sends UpdateLease}, {wait: 1934ms},\n"
+                 "  {for: 15s, hold: {from: leader, to: s1}}]\n",
+        "leader_overlap_time", 200);
     cr_expect(f.above_zero > 40 && f.above_zero < 100, "%u of 200 runs", f.above_zero);
     cr_expect(f.most > 9 && f.most < 13, "%g s", f.most);
 }
