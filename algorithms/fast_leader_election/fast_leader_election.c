@@ -22,9 +22,8 @@
  *    other one to do that.
  *  - Synchronization always sends the whole log, and takes `sync_time` whatever a follower lacks.
  *  - A follower may estimate the leader's silence by phi accrual (off by default).
- *  - Not modelled: observers, reconfiguration, sessions, a leader that gives up early because its
- *    voters look for a leader again, and a leader that closes the connection of a follower whose
- *    disk acknowledges nothing for syncLimit ticks. */
+ *  - Not modelled: observers, reconfiguration, sessions, and a leader that gives up early because
+ *    its voters look for a leader again. */
 #include "algorithms/fast_leader_election/fast_leader_election.h"
 #include "algorithms/shared/guard.h"
 #include "sim/words.h"
@@ -39,7 +38,8 @@ static const struct field options[] = {
           "initLimit, as in zoo_sample.cfg"),
     FIELD(struct fle_config, sync_limit, FIELD_COUNT, "5",
           "silence, in ticks, after which a follower leaves its leader, and after which a leader "
-          "stops counting a follower",
+          "stops counting a follower. The leader also drops a follower that has not acknowledged a "
+          "write for this long, as with a stalled disk",
           "syncLimit, as in zoo_sample.cfg"),
     FIELD(struct fle_config, finalize_wait, FIELD_DURATION, "200ms",
           "how long a server waits for a better vote once a quorum agrees with its own",
@@ -485,8 +485,7 @@ const struct algorithm fast_leader_election_algorithm = {
       "most advanced history. That server leads once a quorum has accepted its epoch and its "
       "history. A server that has accepted a later epoch, from a leader that never led, does not "
       "follow until the next election. Not modelled: observers, membership changes, client "
-      "sessions, a leader that resigns early because its voters look for a leader again, and a "
-      "leader that drops a follower whose disk acknowledges nothing.",
+      "sessions, and a leader that resigns early because its voters look for a leader again.",
     .source
     = "Apache ZooKeeper 3.9: FastLeaderElection, Leader, LearnerHandler, Learner; Junqueira, "
       "Reed and Serafini 2011 (Zab)",

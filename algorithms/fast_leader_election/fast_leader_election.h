@@ -53,7 +53,7 @@ struct fle_vote {
     node_id leader;
     uint32_t zxid_epoch, zxid;
     enum fle_state state; /* of the sender */
-    bool again;     /* a repetition, because no answer came */
+    bool again;           /* a repetition, because no answer came */
 };
 
 /* Messages between a follower and its leader. `connection` is the time at which the follower opened
@@ -136,6 +136,12 @@ struct fle_workspace {
         uint32_t pinged, offered;
         /* last tick at which the latest message of this server still counts */
         uint64_t deadline;
+        /* SyncLimitCheck: a proposal that this follower has not acknowledged, and the latest one
+         * after it. The index is 0 if there is none. */
+        struct fle_pending {
+            sim_ns sent_at;
+            uint32_t index;
+        } awaited, latest;
         bool voted, voted_outside;
         /* steps that this follower has completed */
         bool connected, joined, greeted, accepted, synced;

@@ -98,6 +98,33 @@ static void close_learner(struct fle *f, struct node *self, node_id id)
 
 /* ---- Operations ------------------------------------------------------------------------------ */
 
+/* SyncLimitCheck.updateProposal(). The leader times one proposal of a follower at a time. */
+static void await_ack(struct node *self, struct fle_peer *p, uint32_t index)
+{
+    sim_assert(index > p->awaited.index);
+    const struct fle_pending proposal = {node_monotonic(self), index};
+    if (p->awaited.index == 0)
+        p->awaited = proposal;
+    else
+        p->latest = proposal;
+}
+
+/* SyncLimitCheck.updateAck(). Here, one acknowledgement covers all entries up to `last`. */
+static void note_ack(struct fle_peer *p, uint32_t last)
+{
+    while (p->awaited.index != 0 && p->awaited.index <= last) {
+        p->awaited = p->latest;
+        p->latest = (struct fle_pending){0};
+    }
+}
+
+/* SyncLimitCheck.check(). A follower with a stalled disk still answers pings, but fails this. */
+static bool is_ack_overdue(const struct fle *f, struct node *self, const struct fle_peer *p)
+{
+    return p->awaited.index != 0
+           && node_monotonic(self) - p->awaited.sent_at >= fle_ticks(f, f->config->sync_limit);
+}
+
 static bool quorum_has(const struct fle *f, struct node *self, uint32_t index)
 {
     sim_assert(index <= raft_log_last(&f->durable.log));
@@ -145,11 +172,25 @@ void fle_on_operation(void *state, struct node *self, uint64_t operation)
     sim_assert(raft_log_last(&f->durable.log) == previous + 1);
     fle_flush(f, self);
     for (node_id id = 0; id < f->count; id++)
-        if (is_learner(f, &w->peers[id], id))
+        if (is_learner(f, &w->peers[id], id)) {
+            await_ack(self, &w->peers[id], previous + 1);
             send_proposal(f, self, id, previous);
+        }
 }
 
 /* ---- Becoming leader ------------------------------------------------------------------------- */
+
+/* The ticks count from the election. The first election of a real cluster lies any time back, so
+ * the seed draws how much of the first tick has passed. */
+static void begin_ticks(const struct fle *f, struct node *self)
+{
+    struct fle_workspace *w = fle_work(self);
+    const sim_ns half = f->config->tick_time / 2;
+    const sim_ns phase = f->round == 1 ? node_phase(self, 2 * half) : 0;
+    w->tick = 0;
+    w->halves = (uint32_t) (phase / half);
+    node_set_timer(self, FLE_TIMER_TICK, half - phase % half);
+}
 
 /* The quorum has taken over this history, so all of it is committed. The followers may begin to
  * serve. */
@@ -165,13 +206,12 @@ static void establish(struct fle *f, struct node *self)
     f->history_epoch = f->epoch;
     f->decision.peer_epoch = f->epoch;
     raft_log_commit(&f->durable.log, self, raft_log_last(&f->durable.log));
-    w->tick = w->halves = 0;
     for (node_id id = 0; id < f->count; id++) {
         w->peers[id].deadline = (uint64_t) f->config->init_limit + f->config->sync_limit;
         if (is_learner(f, &w->peers[id], id))
             send_up_to_date(f, self, id);
     }
-    node_set_timer(self, FLE_TIMER_TICK, f->config->tick_time / 2);
+    begin_ticks(f, self);
 }
 
 /* A quorum has promised to follow no leader of an earlier epoch. This server's history becomes the
@@ -327,6 +367,7 @@ static void acknowledge(struct fle *f, struct node *self, struct fle_peer *p, ui
 {
     sim_assert(f->state == FLE_LEADING);
     sim_assert(p->match <= raft_log_last(&f->durable.log));
+    note_ack(p, last);
     if (last > p->match && last <= raft_log_last(&f->durable.log)) {
         p->match = last;
         advance_commit(f, self);
@@ -341,6 +382,8 @@ void fle_on_ack_new_leader(struct fle *f, struct node *self, node_id from,
                              : learner(f, self, from, m->connection, m->epoch);
     if (p == NULL || f->phase < FLE_SYNCHRONIZATION)
         return;
+    if (!p->synced) /* each connection has its own LearnerHandler */
+        p->awaited = p->latest = (struct fle_pending){0};
     p->synced = true;
     if (f->phase == FLE_SYNCHRONIZATION) {
         p->match = m->last;
@@ -400,7 +443,8 @@ void fle_on_leader_flushed(struct fle *f, struct node *self)
 }
 
 /* The leader pings twice per tick. At every full tick it counts the followers that it has heard
- * from within syncLimit ticks. */
+ * from within syncLimit ticks. Instead of a ping, it closes the connection of a follower that has
+ * not acknowledged a proposal for as long (LearnerHandler.ping()). */
 void fle_on_tick(struct fle *f, struct node *self)
 {
     sim_assert(f->state == FLE_LEADING);
@@ -422,6 +466,10 @@ void fle_on_tick(struct fle *f, struct node *self)
         struct fle_position m = position(f, p);
         if (!is_learner(f, p, id))
             continue;
+        if (is_ack_overdue(f, self, p)) {
+            close_learner(f, self, id);
+            continue;
+        }
         node_send(self, id, FLE_PING, &m);
         p->offered = p->pinged;
         p->pinged = m.last;

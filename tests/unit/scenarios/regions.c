@@ -74,10 +74,11 @@ static void survive(const char *faults, double availability_least)
     }
 }
 
+/* With ZooKeeper's timeout of 10 s, the elections after the second crash can last beyond 32 s. */
 Test(regions, the_crash_of_a_regional_leader_is_survived)
 {
     survive("[{at: 12s, for: 5s, crash: leader}, {at: 22s, for: 5s, crash: [n3, n6, n9]}, "
-            "{at: 32s, for: 5s, crash: [n1, n4, n7]}]",
+            "{at: 33s, for: 5s, crash: [n1, n4, n7]}]",
             0.6);
 }
 

@@ -161,3 +161,35 @@ Test(zookeeper, restart_crashed_starts_a_killed_process_again)
     cr_expect_gt(result->elections[result->election_count - 1].decided, 30 * SECOND);
     running_close(&r);
 }
+
+/* The trials with ZooKeeper 3.8.0 in results/accuracy.md, and stalls close to them. */
+Test(zookeeper, a_leader_drops_followers_whose_disks_stall_for_sync_limit_ticks)
+{
+    static const struct {
+        const char *stall, *workload;
+        bool elects;
+    } trials[] = {
+        {"for: 15s, disk_stall: all", "workload: {interval: 500ms}", true},
+        {"for: 15s, disk_stall: [n1, n2]", "workload: {interval: 500ms}", true},
+        {"for: 15s, disk_stall: leader", "workload: {interval: 500ms}", false},
+        {"for: 8s, disk_stall: all", "workload: {interval: 500ms}", false},
+        {"for: 15s, disk_stall: n1", "workload: {interval: 500ms}", false},
+        {"for: 15s, disk_stall: all", "", false},
+    };
+    for (size_t i = 0; i < sizeof trials / sizeof *trials; i++) {
+        struct running r;
+        char yaml[300];
+        (void) snprintf(yaml, sizeof yaml,
+                        "system: zookeeper\ncluster: {nodes: 3}\nduration: 2m\n%s\n"
+                        "faults: [{at: 30s, %s}]\n",
+                        trials[i].workload, trials[i].stall);
+        running_open(&r, yaml, NULL, 0);
+        for (uint64_t seed = 1; seed <= 10; seed++) {
+            cr_assert_eq(running_run(&r, seed)->leaderships[0].node, 2);
+            running_assert_safe(&r);
+            cr_expect_eq(running_metric(&r, "elections") > 0, trials[i].elects, "seed %u of %s",
+                         (unsigned) seed, yaml);
+        }
+        running_close(&r);
+    }
+}
