@@ -7,6 +7,7 @@
 #include "analysis/record/leaderships.h"
 #include "analysis/record/work.h"
 #include "sim/cluster/needs.h"
+#include "sim/cluster/times.h"
 
 #define ROOT_NAME(name, text, about) text,
 const char *const root_cause_names[ROOT_CAUSE_COUNT] = {ROOT_CAUSES(ROOT_NAME)};
@@ -18,12 +19,15 @@ const char *const candidate_role_names[CANDIDATE_ROLE_COUNT]
 /* ---- Who led --------------------------------------------------------------------------------- */
 
 /* Whether the candidate knew of a leadership at the time `until`: the candidate had followed the
- * leader, or had had enough time to hear from the leader. */
-static bool knew_of(const struct history *h, const struct explanation *e,
+ * leader, or had had enough time to hear from the leader. However short its timer was, that takes
+ * a round trip. */
+static bool knew_of(const struct traced_run *run, const struct explanation *e,
                     const struct leadership_row *leadership, sim_ns until)
 {
-    sim_ns set = e->armed != NULL ? e->armed->at : until;
-    if (leadership->node == e->candidate || leadership->begin < set - (until - set))
+    const struct history *h = run->history;
+    const sim_ns set = e->armed != NULL ? e->armed->at : until;
+    const bool is_news = until - leadership->begin < times_round_trip(run->scenario);
+    if (leadership->node == e->candidate || (leadership->begin < set - (until - set) && !is_news))
         return true;
     for (size_t i = history_since(h, leadership->begin); i < h->count && h->records[i].at <= until;
          i++)
@@ -52,7 +56,7 @@ static void find_leadership(const struct traced_run *run, struct explanation *e)
         if (row->begin >= until && row->node == e->candidate)
             continue;
         if (row->begin < until
-            && (knew_of(run->history, e, row, until)
+            && (knew_of(run, e, row, until)
                 || delivery_between(run, row->node, e->candidate, row->begin, until).kind
                        != DELIVERY_OK))
             e->leadership = row;
