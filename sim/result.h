@@ -147,9 +147,10 @@ enum outage_cause {
     OUTAGE_HANG,      /* the leader kept its role, but its work hung */
     /* The leader yielded to one that was still warming up, or the watchdog killed the first leader
      * during its warm-up. A warm-up after a failover only prolongs the outage of that failover. */
-    OUTAGE_WARM_UP
+    OUTAGE_WARM_UP,
+    OUTAGE_DISK_STALL /* stalled disks blocked the first election */
 };
-#define OUTAGE_CAUSE_COUNT (OUTAGE_WARM_UP + 1)
+#define OUTAGE_CAUSE_COUNT (OUTAGE_DISK_STALL + 1)
 extern const char *const outage_cause_names[];
 extern const char *const outage_cause_abouts[]; /* explanations for users */
 

@@ -146,7 +146,8 @@ static bool is_fault_of_leader(enum outage_cause cause)
 {
     const unsigned faults = 1u << OUTAGE_CRASH | 1u << OUTAGE_STOP | 1u << OUTAGE_PAUSE
                             | 1u << OUTAGE_PARTITION | 1u << OUTAGE_TRANSFER
-                            | 1u << OUTAGE_UNHEALTHY | 1u << OUTAGE_MEMBERS | 1u << OUTAGE_HANG;
+                            | 1u << OUTAGE_UNHEALTHY | 1u << OUTAGE_MEMBERS | 1u << OUTAGE_HANG
+                            | 1u << OUTAGE_DISK_STALL;
     return (faults >> cause & 1) != 0;
 }
 

@@ -25,6 +25,7 @@ static uint32_t effects_behind(enum outage_cause cause)
         [OUTAGE_STORE] = FAULT_CRASHES | FAULT_SHUTS_DOWN | FAULT_PAUSES,
         [OUTAGE_UNHEALTHY] = FAULT_SICKENS,
         [OUTAGE_HANG] = FAULT_HANGS,
+        [OUTAGE_DISK_STALL] = FAULT_STALLS,
     };
     return (size_t) cause < sizeof effects / sizeof *effects ? effects[cause] : 0;
 }

@@ -17,6 +17,10 @@ bool needs_no_votes(const struct scenario *scenario);
  * member reaches it otherwise. */
 bool needs_has_delayed_quorum(const struct world *w);
 
+/* As world_can_lead(), but without the nodes whose disks are stalled. A member that a store elects
+ * does not need its own disk. */
+bool needs_can_lead_without_stalled_disks(const struct world *w, node_id node);
+
 /* Finds out what the world's leaders need. False when memory is out. */
 bool needs_create(struct world *w);
 void needs_destroy(struct world *w);

@@ -1,5 +1,7 @@
 /* Disk stall: the disk of a node finishes no write for a while. */
+#include "sim/engine/world_state.h"
 #include "sim/faults/fault.h"
+#include "sim/observe/collector.h"
 
 static const struct field fields[] = {
     FAULT_TARGET("disk_stall", "the nodes whose disks stall"),
@@ -11,12 +13,14 @@ static void begin(struct world *w, struct fault_instance *fault)
 {
     FOR_EACH_TARGET (id, fault)
         disk_stall(w, id, +1);
+    collector_after_disk_stall(w->collector, w);
 }
 
 static void end(struct world *w, struct fault_instance *fault)
 {
     FOR_EACH_TARGET (id, fault)
         disk_stall(w, id, -1);
+    collector_after_disk_stall(w->collector, w);
 }
 
 const struct fault_kind disk_stall_fault = {

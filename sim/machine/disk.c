@@ -53,6 +53,14 @@ static void wait_for_disk(struct world *w, struct node_disk *d, enum event_kind 
         d->done_at = SIM_FOREVER;
 }
 
+bool disk_any_write_is_stalled(const struct world *w)
+{
+    for (node_id id = 0; id < w->total; id++)
+        if (node_disk(&w->nodes[id])->stalled.first != NO_SLOT)
+            return true;
+    return false;
+}
+
 /* The time that the next sync takes, and whether the disk lies about it. */
 static sim_ns draw_sync(struct world *w, struct node *n, struct node_disk *d, bool *lied)
 {

@@ -23,6 +23,8 @@ void disk_persist(struct world *w, struct node *n, const void *durable);
 bool disk_restore_annex(struct world *w, struct node *n);
 /* Forgets everything that is durable. */
 void disk_wipe(struct world *w, struct node *n);
+/* Whether a write of any node waits for a stalled disk. */
+bool disk_any_write_is_stalled(const struct world *w);
 /* Handles the event that a write is durable, or that the disk says so. */
 void disk_synced(struct world *w, uint32_t slot);
 /* Handles the event that everything is durable that was written before a message: sends the

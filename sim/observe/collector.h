@@ -22,6 +22,8 @@ void collector_destroy(struct collector *c); /* NULL is fine */
 struct observer collector_observer(struct collector *c);
 /* A fault is about to begin or to end. This call costs less than a record. */
 void collector_before_fault(struct collector *c, const struct world *w, sim_ns now);
+/* A disk stall has just begun or ended. No record follows that. */
+void collector_after_disk_stall(struct collector *c, const struct world *w);
 /* Whether two leaders could commit at this moment. */
 bool collector_has_overlap(const struct collector *c);
 /* Whether a leader is usable at this moment, so that no outage is open. */

@@ -11,7 +11,7 @@ static_assert(RECORD_KIND_COUNT < 64, "an observer's interest has a bit for each
     "startup", "crash", "stop", "pause", "partition", "timeout", "transfer", "takeover"
 const char *const election_trigger_names[] = {TRIGGER_NAMES};
 const char *const outage_cause_names[]
-    = {TRIGGER_NAMES, "store", "lease", "unhealthy", "members", "hang", "warm_up"};
+    = {TRIGGER_NAMES, "store", "lease", "unhealthy", "members", "hang", "warm_up", "disk_stall"};
 const char *const outage_cause_abouts[] = {
     "the cluster starts, and has not agreed on its first leader yet",
     "the leader crashed, or nodes that the leader needs crashed",
@@ -26,7 +26,8 @@ const char *const outage_cause_abouts[] = {
     "the leader ran, but the program that serves its clients had failed",
     "the leader was removed, or a membership change left it without quorum",
     "the leader kept its role, but its work hung",
-    "the leader yielded to one that was warming up, or the first one fell in its warm-up"};
+    "the leader yielded to one that was warming up, or the first one fell in its warm-up",
+    "stalled disks blocked the first election"};
 const char *const work_state_names[] = {"none", "active", "warm_up", "hang", "wind_down", NULL};
 const char *const election_outcome_names[] = {"won", "failed", "open"};
 const char *const leadership_end_names[]

@@ -14,6 +14,10 @@ enum outage_cause outage_causes_find(const struct collector *c, const struct wor
 void outage_causes_review_blockade(struct collector *c, const struct world *w,
                                    const struct record *r);
 
+/* Stalled disks block the start, too, if nobody wins until they work again. Call this after a disk
+ * stall has begun or ended. */
+void outage_causes_review_disks(struct collector *c, const struct world *w);
+
 /* The first warm-up belongs to the start. If that leader falls, or hangs beyond it, this ends
  * the start and begins an outage; else a run without any work would have no downtime. Call it
  * after each update of c->available. */

@@ -274,6 +274,7 @@ static bool explain_leader(struct search *s, const struct outage *outage)
         [OUTAGE_MEMBERS] = "the membership changed",
         [OUTAGE_HANG] = "the leader kept its role, but its work hung",
         [OUTAGE_WARM_UP] = "the new leader was still warming up",
+        [OUTAGE_DISK_STALL] = "stalled disks blocked the first election",
     };
     const struct run_result *result = &s->record->result;
     const struct election_row *row = outage_election(result, outage);

@@ -52,6 +52,24 @@ Test(early_faults, an_outage_begins_with_a_fault_before_the_first_leader)
     }
 }
 
+Test(early_faults, an_outage_begins_with_a_disk_stall_that_blocks_the_first_election)
+{
+    static const char *const scenarios[] = {
+        RAFT WRITES "faults: [{at: 5s, for: 30s, disk_stall: all}]",
+        RAFT WRITES "faults: [{at: 1s, disk_stall: n1}, {at: 5s, for: 30s, disk_stall: n2}]",
+        RAFT WRITES "faults: [{at: 1s, disk_stall: n1}, {at: 5s, for: 30s, crash: n2}]",
+        ("system: consul\ncluster: {nodes: 3}\nduration: 2m\nworkload: {interval: 200ms}\n"
+         "faults: [{at: 5s, for: 30s, disk_stall: all}]"),
+    };
+    for (size_t i = 0; i < sizeof scenarios / sizeof *scenarios; i++) {
+        const struct run_result *result = run(scenarios[i]);
+        cr_assert_geq(result->outage_count, 2, "%s", scenarios[i]);
+        cr_expect_eq(result->outages[1].begin, 5 * SECOND, "%s", scenarios[i]);
+        cr_expect_eq(result->outages[1].cause, OUTAGE_DISK_STALL, "%s", scenarios[i]);
+        cr_expect_geq(running_metric(&r, "write_outage.max"), 30, "%s", scenarios[i]);
+    }
+}
+
 Test(early_faults, a_write_outage_begins_with_it_too)
 {
     const struct run_result *result = run(RAFT WRITES NO_QUORUM);
@@ -72,6 +90,13 @@ Test(early_faults, other_faults_stay_part_of_the_start)
         RAFT WRITES "faults: [{every: 2s, until: 9s, for: 50ms, pause: all}]",
         RAFT WRITES "hiccups: [{every: 1s..2s, for: 100ms..300ms, pause: all}]",
         RAFT WRITES "raft: {pre_vote: true}\nfaults: [{at: 2s, for: 40s, isolate: n1}]",
+        RAFT WRITES "faults: [{at: 0s, for: 30s, disk_stall: all}]",
+        RAFT WRITES "faults: [{at: 2s, for: 30s, disk_stall: n1}]",
+        RAFT WRITES "faults: [{at: 2s, for: 5s, disk_stall: all}]", /* before the first timeout */
+        ("algorithm: vrrp\ncluster: {nodes: 2}\nduration: 1m\n"
+         "faults: [{at: 1s, for: 2s, disk_stall: all}]"),
+        ("algorithm: patroni\ncluster: {nodes: 3}\nduration: 1m\nnetwork: {latency: 500ms}\n"
+         "faults: [{at: 100ms, for: 30s, disk_stall: all}]"),
     };
     for (size_t i = 0; i < sizeof scenarios / sizeof *scenarios; i++) {
         const struct run_result *result = run(scenarios[i]);
