@@ -1,6 +1,5 @@
 /* The client of `lock`, with the classic bugs of such clients as options. */
 #include "algorithms/lock/client.h"
-#include "algorithms/shared/race.h"
 
 static bool leads(const struct lock_client *c)
 {
@@ -258,11 +257,7 @@ static void on_freed(struct lock_client *c, struct node *self, const struct mess
         return;
     c->was_refused = false;
     stay_with_server(c, m->from);
-    const sim_ns delay = race_delay(self);
-    if (delay > 0)
-        node_set_timer(self, LOCK_TIMER_RETRY, delay);
-    else
-        ask(c, self);
+    ask(c, self);
 }
 
 /* ---- Events -------------------------------------------------------------------------------- */

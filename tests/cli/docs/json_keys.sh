@@ -75,6 +75,9 @@ printed why blocked.yaml
 echo '{algorithm: raft, cluster: {nodes: 3}, duration: 2m, network: {latency: 70ms..110ms, loss: 0.5%}}' >slow-links.yaml
 printed why slow-links.yaml --seed 3
 printed logs "$root/tests/data/logs/patroni-store.log.gz" -o night.yaml
+printed logs "$root"/tests/data/logs/reports/stalled-followers/*.log
+grep -v 'LEADER ELECTION TOOK - [0-9]\{4\} MS\|10:00:3\(8\.\(79\|[89]\)\|9\)' "$root/tests/data/logs/rules/stalled_followers.log" >stalled.log
+printed logs stalled.log
 printed logs "$root/tests/data/logs/broken/etcd-disk-full.log.gz" -o broken.yaml
 # Some keys of the advice appear only for special clusters.
 printed tune quickstart --vary raft.election_timeout=100ms..200ms --budget 1h --failures 12/year \

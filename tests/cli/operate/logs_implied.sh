@@ -73,3 +73,26 @@ done
 refuses 'save the file as UTF-8' logs - < <(LC_ALL=C sed 's/ /\xa0/g' "$failsafe") # Latin-1
 ends_with 0 logs - --json < <(sed 's/"//g; s/ /\\u00a0/g; s/.*/{"log":"&\\n","stream":"stderr"}/' "$failsafe")
 is changes 1
+
+# ---- Slow syncs of followers explain a lost quorum -----------------------------------------------------
+stalled=$root/tests/data/logs/reports/stalled-followers
+disks() { holds "json_array_length(j, '\$.leaders[1].stalled_disks') = $1"; }
+ends_with 0 logs "$stalled"/*.log --json -o stalled.yaml
+is 'leaders[1].cause' lost_quorum
+disks 2
+holds "json_array_length(j, '\$.leaders[1].possible_faults') = 0"
+ends_with 0 run stalled.yaml --json
+holds "j ->> '\$.metrics.elections' > 0"
+
+# A follower without a log may have stalled, too.
+ends_with 0 logs "$stalled"/zk[23].log --json
+disks 1
+
+# These explain nothing: syncs below the timeout, one follower of two, and the leader's own disk.
+for edit in 's/took 149/took 59/' '/SyncThread:1/d' '/SyncThread:[12]/d'; do
+    for log in "$stalled"/*.log; do sed "$edit" "$log" >"${log##*/}"; done
+    ends_with 0 logs zk[123].log --json
+    is 'leaders[1].cause' lost_quorum
+    disks 0
+    holds "json_array_length(j, '\$.leaders[1].possible_faults') > 0"
+done

@@ -49,6 +49,14 @@ static struct injection isolate_follower(const struct injections *found, const s
                               .guess = "kind and length"};
 }
 
+/* No selector names all followers, and the leader's own disk does not decide the outcome. */
+static struct injection stall_disks(const struct log_event *sync)
+{
+    return (struct injection){
+        INJECTION_FAULT,        "disk_stall: all", .at = sync->at - sync->number,
+        .length = sync->number, .evidence = sync,  .guess = "the leader's disk"};
+}
+
 /* The last instant at which the logs show that the old leader was still unreachable. */
 static sim_ns stall_end(const struct log_timeline *t, const struct leadership *c, bool lease)
 {
@@ -202,6 +210,8 @@ static void add_change(struct injections *found, const struct log_timeline *t,
     const bool is_planned = c->cause == LOG_CAUSE_TRANSFER || c->cause == LOG_CAUSE_REMOVED;
     if (c->possible != 0)
         i = stall_of(found, t, c);
+    else if (c->stalled_disks.shortest != NULL)
+        i = stall_disks(c->stalled_disks.shortest);
     else if (c->cause == LOG_CAUSE_DISK || c->cause == LOG_CAUSE_QUORUM)
         return; /* a slow sync, or the absences of followers, have their own faults */
     else if (c->stall != NULL)

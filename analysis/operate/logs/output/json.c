@@ -26,6 +26,10 @@ static void write_cause(struct json *j, const struct log_timeline *t, const stru
         if ((c->possible >> f & 1) != 0)
             json_text(j, NULL, possible_faults[f].key);
     json_end(j, ']');
+    json_begin(j, "stalled_disks", '[');
+    for (unsigned i = 0; i < c->stalled_disks.members.count; i++)
+        json_text(j, NULL, t->members[c->stalled_disks.members.list[i]].name);
+    json_end(j, ']');
     write_places(j, t, &c->evidence);
 }
 

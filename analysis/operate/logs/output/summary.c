@@ -221,6 +221,10 @@ static void say_next_step(struct sentence *s, const struct log_timeline *t)
             say(s, t, "Find out what ended the process of %s.", old);
         else if (c->cause == LOG_CAUSE_DISK)
             say(s, t, "Check the disk of %s.", old);
+        else if (c->stalled_disks.shortest != NULL)
+            say(s, t, "Check %s: a sync of %s outlasted the timeout of %s.",
+                words_disks(t, &c->stalled_disks).text,
+                phrase_time(c->stalled_disks.shortest->number).text, old);
         else if (c->rejection != NULL)
             say(s, t,
                 "Find out why %s lost contact with %s, and make sure that all members use "

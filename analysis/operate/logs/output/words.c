@@ -288,6 +288,12 @@ struct sentence words_stale_candidate(const struct log_timeline *t, name_id cand
                 t->members[candidate].title, about(t, "deposed @", leader).text);
 }
 
+struct sentence words_disks(const struct log_timeline *t, const struct stalled_disks *disks)
+{
+    return said(t, "the %s of %s", plural(disks->members.count, "disk", "disks"),
+                words_members(t, &disks->members).text);
+}
+
 struct sentence words_change(const struct log_timeline *t, const struct leadership *c)
 {
     if (change_stale_candidate(c) != 0)
@@ -322,6 +328,9 @@ struct sentence describe_cause(const struct log_timeline *t, const struct leader
     if (c->stall != NULL)
         say_on(&s, t, "; its log measures a stall of %s", phrase_time(c->stall->number).text);
     say_on(&s, t, ".");
+    if (c->stalled_disks.shortest != NULL)
+        say(&s, t, "Meanwhile, %s stalled for at least %s.", words_disks(t, &c->stalled_disks).text,
+            phrase_time(c->stalled_disks.shortest->number).text);
     return s;
 }
 

@@ -43,6 +43,8 @@ struct sentence words_members(const struct log_timeline *t, const struct member_
 struct sentence words_event(const struct log_timeline *t, const struct log_event *e);
 struct sentence words_refusal(const struct log_timeline *t, const struct log_event *e);
 struct sentence words_cause(const struct log_timeline *t, enum log_cause cause, name_id leader);
+/* "the disks of zk1 and zk2" */
+struct sentence words_disks(const struct log_timeline *t, const struct stalled_disks *disks);
 /* The cause of one change, with the member that it rests on if there is only one. */
 struct sentence words_change(const struct log_timeline *t, const struct leadership *c);
 struct sentence words_stale_candidate(const struct log_timeline *t, name_id candidate,

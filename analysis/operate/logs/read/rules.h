@@ -64,6 +64,7 @@
     X(leaderless_end, "the logs end without a leader if it is down, or others keep timing out")    \
     X(early_end, "logs that end soon after a logged loss of the leader show one leader change")    \
     X(shortage, "quorum loss explains an outage if half of the voters are down or unreachable")    \
+    X(stalled_followers, "syncs of followers that outlast the timeout explain a lost quorum")      \
     X(fitted_timeout, "the times between lines can rule out the default timeout")
 
 #define OVERLAP_RULES(X)                                                                           \

@@ -59,6 +59,8 @@ bool change_found_leader(const struct leadership *c, name_id who, sim_ns from);
 const struct log_event *change_find_rejection(const struct leadership *c);
 /* Tries the rules in their order. False: none applies. */
 bool change_find_cause(const struct log_timeline *t, struct leadership *c);
+/* Sets `stalled_disks`, and cites their lines. */
+void change_find_stalled_disks(const struct log_timeline *t, struct leadership *c);
 void change_find_possible_faults(const struct log_timeline *t, struct leadership *c);
 /* Sets `failing_from` and `failing_to`. */
 void change_find_failures(struct leadership *c);

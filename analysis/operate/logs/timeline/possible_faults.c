@@ -122,6 +122,47 @@ static bool others_stay_together(const struct log_timeline *t, const struct lead
     return c->member != 0 && c->member != c->predecessor && c->at < c->isolation->to;
 }
 
+/* The member's line about a sync that took a whole timeout before the old leader gave up; or NULL.
+ * A leader counts its followers only now and then, so the sync can have ended meanwhile. */
+static const struct log_event *find_long_sync(const struct leadership *c, name_id who,
+                                              sim_ns timeout)
+{
+    const sim_ns due = c->loss->at - timeout;
+    for (const struct log_event *e = log_seek(c->log, due); e < c->log->events_end; e++)
+        if (e->kind == LINE_SLOW_DISK && e->who == who && e->number >= timeout
+            && e->at - e->number <= due + LINE_DELAY + log_rounding(c->log))
+            return e;
+    return NULL;
+}
+
+void change_find_stalled_disks(const struct log_timeline *t, struct leadership *c)
+{
+    if (c->cause != LOG_CAUSE_QUORUM || !USES(t->log, stalled_followers))
+        return;
+    const sim_ns at = c->loss->at, timeout = timing_at(t, c->predecessor, 0, at).lease;
+    struct stalled_disks found = {0};
+    struct evidence evidence = c->evidence;
+    uint32_t working = 1; /* the leader, and the followers whose logs show no fault */
+    for (name_id who = 1; who <= t->log->member_count; who++) {
+        const struct history *h = &t->histories->of[who];
+        if (who == c->predecessor || !t->members[who].is_voter)
+            continue;
+        const struct log_event *e = find_long_sync(c, who, timeout);
+        if (e == NULL) {
+            working += h->last_line != 0 && history_span_in(h, MEMBER_DOWN, at, at) == NULL;
+            continue;
+        }
+        member_list_add(&found.members, who);
+        cite(&evidence, e);
+        if (found.shortest == NULL || e->number < found.shortest->number)
+            found.shortest = e;
+    }
+    if (working >= t->log->majority)
+        return;
+    c->stalled_disks = found;
+    c->evidence = evidence;
+}
+
 static void allow(struct leadership *c, enum possible_fault fault, bool is_possible)
 {
     if (is_possible && c->possible == 0)
@@ -133,7 +174,7 @@ void change_find_possible_faults(const struct log_timeline *t, struct leadership
 {
     const bool is_silence = c->cause == LOG_CAUSE_SILENCE && c->stall == NULL;
     const bool may_be_leader = c->rule != RULE_disruption && campaign_before(c).candidacies < 2;
-    if (c->cause == LOG_CAUSE_QUORUM && c->quorum_loss != NULL)
+    if (c->cause == LOG_CAUSE_QUORUM && (c->quorum_loss != NULL || c->stalled_disks.shortest))
         return;
     if (!is_silence && !change_gave_up(c) && c->cause != LOG_CAUSE_OUTBID)
         return;

@@ -113,6 +113,8 @@ bool log_timeline_make(struct log_timeline *t, const struct log_events *log,
         timing_find(t);
     if (!log->is_excerpt) {
         t->ends_after_gap = ends_after_gap(t);
+        for (struct leadership *c = t->leaderships; c <= t->ending; c++)
+            change_find_stalled_disks(t, c);
         overlaps_find(t);
         outages_estimate(t);
         periods_find(t);

@@ -47,6 +47,12 @@ struct quorum_loss {
     uint32_t count;
 };
 
+/* The followers whose slow syncs cost a leader its quorum. */
+struct stalled_disks {
+    struct member_list members;
+    const struct log_event *shortest; /* the line about the shortest of these syncs */
+};
+
 /* A leadership, and the change that led to it. Pointers can be NULL, and times TIME_NONE. */
 struct leadership {
     const struct log_events *log;
@@ -87,6 +93,7 @@ struct leadership {
     /* From the old leader's history: it was down, or it was unreachable although it ran. */
     const struct member_span *down, *isolation;
     const struct quorum_loss *quorum_loss;
+    struct stalled_disks stalled_disks;
     sim_ns failing_from, failing_to; /* of a lost lease: the unbroken series of failed requests */
     unsigned possible; /* if the lines show only lost contact: a bit for each enum possible_fault */
     enum possible_fault likeliest;
