@@ -41,8 +41,10 @@ void mongodb_hear_primary(struct mongodb *m, struct node *self, node_id from, bo
         return;
     }
     detector_expect(&m->detector, m->rhythm);
+    /* The interval that the seed has shortened is no sample. */
+    const enum detector_sign beat = m->was_shifted ? DETECTOR_RESTART : DETECTOR_HEARTBEAT;
     detector_heard(&m->detector, self, m->term * m->count + m->primary,
-                   heartbeat ? DETECTOR_HEARTBEAT : DETECTOR_WORD);
+                   heartbeat ? beat : DETECTOR_WORD);
     arm(m, self, detector_silence(&m->detector, m->config->election_timeout));
 }
 

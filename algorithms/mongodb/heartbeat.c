@@ -98,10 +98,12 @@ static void arm_heartbeats(struct mongodb *m, struct node *self)
     m->rhythm = heartbeat_interval(m);
     sim_assert(m->rhythm > 0);
     sim_ns wait = m->rhythm;
+    m->was_shifted = m->is_shifted;
     if (m->sync_source != NODE_NONE || m->role == ROLE_LEADER || mongodb_is_arbiter(m, m->self)) {
         wait -= m->heartbeat_shift % wait;
         m->heartbeat_shift = 0;
     }
+    m->is_shifted = wait != m->rhythm;
     node_set_timer(self, MONGODB_TIMER_HEARTBEAT, wait);
 }
 

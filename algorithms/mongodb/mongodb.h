@@ -161,6 +161,7 @@ struct mongodb {
     /* The first election of a real set lies any time back. So the seed shifts these timers once,
      * on all members by the same time. */
     sim_ns heartbeat_shift, noop_shift;
+    bool is_shifted, was_shifted; /* the present interval of heartbeats, and the one before */
     struct mongodb_member members[]; /* the memory of `detector` lies behind them */
 };
 
