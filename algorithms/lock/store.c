@@ -111,26 +111,9 @@ static void assign(struct stored_lock *lock, const struct lock_request *request)
     lock->lock_delay = request->lock_delay;
 }
 
-/* With equal latencies, the first client to be notified gets the lock. Real stores have no fixed
- * order, so the seed shuffles the clients, in batches from a random one on. */
 static void notify_clients(struct node *self, const struct lock_freed *freed)
 {
-    constexpr uint32_t BATCH = 64;
-    const uint32_t count = node_count(self);
-    const bool is_drawn = race_is_drawn(self);
-    const node_id first = is_drawn ? (node_id) node_random(self, count) : 0;
-    for (uint32_t done = 0; done < count; done += BATCH) {
-        const uint32_t size = count - done < BATCH ? count - done : BATCH;
-        node_id order[BATCH];
-        for (uint32_t i = 0; i < size; i++) {
-            const uint32_t place = is_drawn ? (uint32_t) node_random(self, i + 1) : i;
-            if (place < i)
-                order[i] = order[place];
-            order[place] = (first + done + i) % count;
-        }
-        for (uint32_t i = 0; i < size; i++)
-            node_send(self, order[i], LOCK_FREED, freed);
-    }
+    race_notify(self, node_send, LOCK_FREED, freed);
 }
 
 /* The notification only makes waiters ask and a holder stop, so it need not wait for the commit. */

@@ -235,16 +235,6 @@ static void on_answer(struct patroni_member *m, struct node *self, bool granted)
         patroni_end_loop(m, self);
 }
 
-/* All members get the news of the leader key at once, and may race for it. */
-static void wake(struct patroni_member *m, struct node *self)
-{
-    const sim_ns delay = race_delay(self);
-    if (delay > 0)
-        node_set_timer(self, PATRONI_TIMER_LOOP, delay);
-    else
-        begin_loop(m, self);
-}
-
 /* An answer of the store, or news of the leader key. News end the wait for the next loop. */
 static void on_cluster(struct patroni_member *m, struct node *self, const struct patroni_cluster *c)
 {
@@ -264,7 +254,7 @@ static void on_cluster(struct patroni_member *m, struct node *self, const struct
         return;
     }
     if (news && m->step == PATRONI_IDLE)
-        wake(m, self);
+        begin_loop(m, self);
     else if (news && c->leader != m->self) /* its own name is the end of this loop's work */
         m->wakes = true;
 }
@@ -494,7 +484,11 @@ void patroni_member_start(struct patroni_member *m, struct node *self,
     m->loop_phase = durable == NULL ? node_phase(self, config->loop_wait) : 0;
     node_set_timer(self, PATRONI_TIMER_REPLICATION,
                    PATRONI_REPLICATION_PERIOD - node_phase(self, PATRONI_REPLICATION_PERIOD));
-    begin_loop(m, self);
+    const sim_ns delay = race_delay(self);
+    if (delay > 0)
+        node_set_timer(self, PATRONI_TIMER_LOOP, delay);
+    else
+        begin_loop(m, self);
 }
 
 struct node_view patroni_member_view(const struct patroni_member *m)

@@ -2,6 +2,7 @@
  * store's own clock. All members watch the key. Of several nodes, only the leader keeps the
  * time of the lease, and the others pass requests on to it. */
 #include "algorithms/patroni/patroni.h"
+#include "algorithms/shared/race.h"
 
 #include <string.h>
 
@@ -21,8 +22,7 @@ static void deliver(struct node *self, node_id via, const void *bytes, bool comm
     else if (m.member != NODE_NONE)
         node_send_after_sync(self, m.member, PATRONI_CLUSTER, &m.cluster);
     else
-        for (node_id id = 0; id < node_count(self); id++)
-            node_send_after_sync(self, id, PATRONI_CLUSTER, &m.cluster);
+        race_notify(self, node_send_after_sync, PATRONI_CLUSTER, &m.cluster);
 }
 
 static void answer(struct patroni_store *s, struct node *self, node_id via, node_id member,

@@ -19,4 +19,28 @@ static inline sim_ns race_delay(struct node *self)
     return node_random_range(self, (struct sim_range) {1, MICROSECOND - 1});
 }
 
+/* Sends a store's news to all members. With equal latencies, the first one to be notified wins.
+ * Real stores have no fixed order, so the seed shuffles the members, in batches from a random one
+ * on. `send` is node_send() or node_send_after_sync(). */
+static inline void race_notify(struct node *self, typeof(node_send) *send, unsigned kind,
+                               const void *body)
+{
+    constexpr uint32_t BATCH = 64;
+    const uint32_t count = node_count(self);
+    const bool is_drawn = race_is_drawn(self);
+    const node_id first = is_drawn ? (node_id) node_random(self, count) : 0;
+    for (uint32_t done = 0; done < count; done += BATCH) {
+        const uint32_t size = count - done < BATCH ? count - done : BATCH;
+        node_id order[BATCH];
+        for (uint32_t i = 0; i < size; i++) {
+            const uint32_t place = is_drawn ? (uint32_t) node_random(self, i + 1) : i;
+            if (place < i)
+                order[i] = order[place];
+            order[place] = (first + done + i) % count;
+        }
+        for (uint32_t i = 0; i < size; i++)
+            send(self, order[i], kind, body);
+    }
+}
+
 #endif
