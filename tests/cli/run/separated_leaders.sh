@@ -39,7 +39,8 @@ for algorithm in bully vrrp; do
 done
 # Nor is a needless takeover that the master's first answer ends.
 ends_with 0 run healthy.yaml --set algorithm=vrrp --set cluster.nodes=2 --set 'network={latency: 2ms, loss: 0}' \
-    --set 'faults=[{at: 59.9s, for: 2.9s, block: {from: leader, to: all}}]' --set 'expect=[split_brain == 0, effective_split_brain_time > 0]'
+    --set 'steps=[{wait: 59s}, {wait: leader sends Advertisement}, {wait: 300ms}, {for: 2.9s, block: {from: leader, to: all}}]' \
+    --set 'faults=[]' --set 'expect=[split_brain == 0, effective_split_brain_time > 0]'
 ends_with 0 run slow.yaml --seed 55 --set 'workload={interval: 500ms, guard: fencing}'
 ends_with 0 run slow.yaml --runs 20 --set algorithm=raft --set 'faults=[{every: 40s, for: 5s..15s, isolate: leader}]'
 

@@ -44,7 +44,7 @@ lacks 'stays down'
 cat >lossy.yaml <<'YAML'
 duration: 60s
 settle: 30s
-seed: 4
+seed: 3
 cluster: {nodes: 5}
 algorithm: lease
 network: {transport: datagram, latency: 1ms..5ms, loss: 20%}

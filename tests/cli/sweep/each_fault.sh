@@ -68,7 +68,8 @@ ends_with 0 compare three.db --metric leader_changes
 matches '^Leader changes per run \([0-9]+ runs each\):$' '^  leader crashes +1'
 ends_with 1 sweep three.yaml --vary algorithm=raft,vrrp --each-fault --runs 2 --db goals.db --metric failover_time.max \
     --set 'expect=[split_brain == 0]' --set 'faults.0.crash=[n1, n2]' --set faults.0.for=1h
-matches '^  leader crashes +≥ ' 'still down at the end' 'fails split_brain == 0' '^three.yaml:7:[0-9]+: note: a fixed time'
+matches '^  leader crashes +≥ ' 'still down at the end' 'fails split_brain == 0'
+omits 'a fixed time'
 ends_with 0 sweep base.yaml --vary algorithm=raft,bully --each-fault --runs 1 --db down.db \
     --set 'faults=[{at: 5s, crash: [n1, n2]}, {at: 5s, crash: n3}]'
 matches '^  crash \[n1, n2\] +≥ 15 s, stays down +none'

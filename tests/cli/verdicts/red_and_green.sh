@@ -111,7 +111,9 @@ for command in 'run --runs 3' 'sweep --runs 3' run; do
 done
 ends_with 0 run split.yaml --runs 3 --quiet --set 'expect=[split_brain < 5]' && omits .
 ends_with 0 run split.yaml --runs 3 --quiet --set 'expect=[stale_writes < 1000]' --set 'workload={interval: 100ms}' && matches 'add `split_brain == 0`|split brain.*no goal covers'
-write fixed.yaml 'system: patroni' 'cluster: {nodes: 3}' 'duration: 2m' 'faults: [{at: 60s, crash: leader}]' 'expect: [failover_time.max < 40s]'
-ends_with 0 run fixed.yaml --runs 2 --quiet && says 'at: 60s..90s'
-ends_with 0 sweep fixed.yaml --runs 2 --quiet && says 'at: 60s..90s'
-ends_with 0 run fixed.yaml --runs 2 --quiet --set faults.0.at=40s..70s --set duration=3m && omits .
+sed 's/^    .view = view,/& .has_fixed_phase = true,/' "$root/algorithms/textbook/lease.c" >fixed.c
+${CC:-cc} -std=c23 -shared -fPIC -I"$root" -I"$(dirname "$conclave")/generated/headers" fixed.c -o fixed.so
+write fixed.yaml 'algorithm: textbook_lease' 'cluster: {nodes: 3}' 'duration: 2m' 'faults: [{at: 60s, crash: leader}]' 'expect: [failover_time.max < 40s]'
+ends_with 0 run fixed.yaml --plugin ./fixed.so --runs 2 --quiet && says 'at: 60s..75s'
+ends_with 0 sweep fixed.yaml --plugin ./fixed.so --runs 2 --quiet && says 'at: 60s..75s'
+ends_with 0 run fixed.yaml --plugin ./fixed.so --runs 2 --quiet --set faults.0.at=40s..70s --set duration=3m && omits .

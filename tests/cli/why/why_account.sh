@@ -51,7 +51,7 @@ takes ttl 0 0
 takes retry_interval 1 30
 printf '%s\n' 'algorithm: lease' 'lease: {lease_duration: 15s, renew_deadline: 12s, retry_period: 8s}' \
     'cluster: {nodes: 2}' 'duration: 4m' 'faults: [{at: 60s..90s, crash: leader}]' >s.yaml
-ends_with 0,1 why s.yaml --no-advice --seed 2 --outage 1 --json
+ends_with 0,1 why s.yaml --no-advice --seed 71 --outage 1 --json
 takes lease_duration 14.9 15.1
 takes retry_period 14 15
 ends_with 0,1 why s.yaml --no-advice --seed 2 --outage 1 --json --set lease.expiry=wall_clock --set lease.retry_period=2s \

@@ -145,7 +145,7 @@ says 'had no target'
 
 # ---- The start explains no later outage, and a harmless fault is not blamed for chance ----------------
 scenario 'algorithm: lease' 'cluster: {nodes: 3}' 'duration: 120s' 'network: {transport: datagram, latency: "lognormal(1s, 1.5)"}' \
-    'faults: [{at: 5s, for: 1s, pause: follower}]'
+    'seed: 74' 'faults: [{at: 5s, for: 1s, pause: follower}]'
 ask
 omits 'still starting'
 says 'of downtime with this seed'

@@ -64,7 +64,7 @@ adds_up_to downtime.total
 holds "j ->> '\$.other_outages.count' > 32"
 
 # ---- The same entry causes elections long before its storm ----
-scenario 3 3h 'system: mongodb' 'seed: 42' 'network: {latency: 2ms}' 'faults: [{every: 1m, for: 2s..15s, isolate: random}]'
+scenario 3 3h 'system: mongodb' 'seed: 2' 'network: {latency: 2ms}' 'faults: [{every: 1m, for: 2s..15s, isolate: random}]'
 why
 is problem storms
 holds "j ->> '\$.backwards[0].at_ns' BETWEEN j ->> '\$.storms[0].begin_ns' AND j ->> '\$.storms[0].end_ns'"

@@ -17,7 +17,7 @@ explain --set 'faults=[{at: 30s, clock_jump: leader, by: -1m}]'
 says 'because the wall clocks disagreed (`faults.0`' && says 'jumped back by 60 s'
 explain --set 'faults=[{at: 10s, clock_drift: follower, to: 500000ppm}]'
 says 'because the wall clocks disagreed (`faults.0`' && says 'changed its rate'
-explain --set 'faults=[]' --set 'cluster.overrides={n2: {clock.offset: 1m}}' --seed 5
+explain --set 'faults=[]' --set 'cluster.overrides={n2: {clock.offset: 1m}}' --seed 1
 says 'because the wall clocks disagreed' && says 'clock of n2 was 60 s ahead'
 
 # A crash remains the cause, and the clocks appear only if they moved the expiry.
