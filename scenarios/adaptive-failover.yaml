@@ -7,20 +7,20 @@ about: |
   The leader crashes at 60 s. From 120 s to 180 s the network loses 5 % of all messages.
 
   With phi accrual, the next leader comes much sooner:
-    - MongoDB: downtime is 2.6 s instead of 10.2 s. By default, members wait 10 to 11.5 s for
+    - MongoDB: downtime is 2.9 s instead of 10.3 s. By default, members wait 10 to 11.5 s for
       the primary. Its heartbeats come every 2 s, so phi accrual suspects the primary after
       little more than 2 s.
     - ZooKeeper: downtime is 1.4 s instead of 10.1 s. By default, followers wait for
       syncLimit, which is five ticks of 2 s. The leader's pings come every second.
-    - KRaft: downtime is 2.0 s instead of 2.9 s. By default, followers wait 2 s, and then often
+    - KRaft: downtime is 1.9 s instead of 2.8 s. By default, followers wait 2 s, and then often
       split the vote. The leader writes a no-op every 0.5 s, but only if no client writes. So phi
-      accrual learns more without clients (`--set workload.interval=0s`): 1.1 s instead of 2.7 s.
+      accrual learns more without clients (`--set workload.interval=0s`): 0.9 s instead of 2.5 s.
 
   The drawback is that one lost heartbeat can look like a crash:
     - MongoDB's secondaries cause 0.1 false failovers per run.
       `acceptable_pause: 2s` tolerates one missing heartbeat. With this option there are no
-      false failovers, but downtime is 4.8 s.
-    - KRaft has no false failovers here. With `acceptable_pause: 700ms`, downtime is 2.7 s.
+      false failovers, but downtime is 4.9 s.
+    - KRaft has no false failovers here. With `acceptable_pause: 700ms`, downtime is 2.6 s.
     - ZooKeeper has no false failovers. Its follower looks for a leader, learns that the old
       one still leads, and follows it again.
 

@@ -11,7 +11,7 @@ about: |
       coordinator, so there is a split brain for 10.5 s. 0.2 s after the partition heals,
       there is one group again.
     - `majority`: a coordinator leads only while its group has a majority, as in IceStorm. The
-      split brain lasts 0.27 s, until the old coordinator notices its lost quorum. But outages
+      split brain lasts 0.24 s, until the old coordinator notices its lost quorum. But outages
       are longer: 0.15 s on average instead of 0.05 s.
     - `bully`: the split brain lasts 10.0 s. Bully needs 50 messages per second instead of
       127, because Invitation's coordinators look for other groups all the time.

@@ -15,10 +15,10 @@ about: |
       controller only logs that.
 
   An isolated controller is worse. By default, a Kafka broker stops only when ZooKeeper tells
-  it that its session has expired (`on_disconnect: act`). For about 13 s there are two
+  it that its session has expired (`on_disconnect: act`). For about 12 s there are two
   controllers.
 
-    - `cut off, no guard`: about 130 writes of the old controller succeed.
+    - `cut off, no guard`: about 120 writes of the old controller succeed.
     - `cut off, fencing`: up to two writes succeed, before the resource receives the first
       write of the new controller. Fencing orders the writes. It does not prevent two
       controllers.

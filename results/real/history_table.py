@@ -15,6 +15,7 @@ CAUSES: dict[tuple[str, ...], str] = {
     ("etcd partition outage",): "etcd loses vote requests until a broken stream is open again; the model delivers them late.",
     ("redis_sentinel successor changes",): "Both return to the old master, but the model does not count that.",
     ("patroni partition changes",): "The old primary's shutdown hangs, so a replica is promoted.",
+    ("patroni one-way changes",): "The model keeps its leader in half of the runs; in most others, the old leader takes the key back.",
     ("patroni pause changes",): "The old leader takes the key back in both, but the program does not log that.",
     ("consul partition outage",): "Consul dials a new connection for each vote request; the model waits for its only one.",
     ("kafka partition outage",): "Real controllers connect each direction on its own.",

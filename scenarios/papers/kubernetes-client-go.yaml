@@ -30,7 +30,10 @@ variants:
   - {name: "1", set: {cluster.nodes: 2}}
   - {name: "2", set: {cluster.nodes: 3}}
   - {name: "4", set: {cluster.nodes: 5}}
-  - {name: cut, set: {faults: [{at: 60s..62s, for: 30s, block: {from: leader, to: s1}}]}}
+  - name: cut
+    set:
+      faults: []
+      steps: [{wait: 60s}, {wait: leader receives LeaseResponse}, {for: 30s, block: {from: leader, to: s1}}]
   - {name: release, set: {lease.release_on_cancel: true, faults: [{at: 60s..62s, stop: leader}]}}
 
 expect:

@@ -23,13 +23,13 @@ algorithm: lease
 network:
   latency: 0s
 
-faults:
-  - {at: 60s, clock_drift: leader, to: 0ppm}
+faults: # the drift begins before the last renewal, even with a retry period of 26 s
+  - {at: 20s, clock_drift: leader, to: 0ppm}
   - {at: 62s..64s, for: 400s, block: {from: leader, to: s1}}
 
 variants:
   - {name: 15/10/2 slow holder}
-  - {name: 15/10/2 fast rival, set: {faults.0: {at: 60s, clock_drift: follower, to: 0ppm}}}
+  - {name: 15/10/2 fast rival, set: {faults.0: {at: 20s, clock_drift: follower, to: 0ppm}}}
   - {name: 60/40/5 slow holder, set: {lease.lease_duration: 60s, lease.renew_deadline: 40s, lease.retry_period: 5s}}
   - name: 137/107/26 slow holder
     set: {lease.lease_duration: 137s, lease.renew_deadline: 107s, lease.retry_period: 26s}

@@ -66,8 +66,8 @@ done
 # ---- Cut off from the API server --------------------------------------------------------------------------
 
 sweep cut "$scenario" --variant cut --seeds 1..5000
-# The holder begins at 0 and renews every 2 s; the cut lies between two renewals.
-sql cut "SELECT l.end_ns / 1e9 - 2 * (f.begin_ns / 2000000000) FROM leadership l JOIN fault f USING (run_id)
+# The partition begins right after a renewal.
+sql cut "SELECT (l.end_ns - f.begin_ns) / 1e9 FROM leadership l JOIN fault f USING (run_id)
     WHERE l.term = 1 ORDER BY 1" >"$work/held"
 sql cut "SELECT (n.begin_ns - l.end_ns) / 1e9 FROM leadership l JOIN leadership n USING (run_id)
     WHERE l.term = 1 AND n.term = 2 ORDER BY 1" >"$work/gap"
