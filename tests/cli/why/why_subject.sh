@@ -82,9 +82,9 @@ ends_with 0 why lease-fast-clock --no-advice --set 'faults=[{at: 30s, clock_drif
 matches '^Cause .*dropped.*drift' && omits '^Cause .*arrive twice'
 # Earlier faults that are over have only changed the seed's luck.
 ends_with 0 why four-locks --seed 1 --set faults.3.for=1s --no-advice # a long pause is split brain, too
-matches '^Cause +n2 is isolated'
+matches '^Cause +n3 is isolated'
 ends_with 0 shrink four-locks --seed 1 --set faults.3.for=1s --for 'split_brain > 0s'
-matches '^Cause in the original run: n2 is isolated'
+matches '^Cause in the original run: n3 is isolated'
 ends_with 0 why lease-fast-clock --no-advice --json
 holds "j ->> '\$.story.fault' = 2 AND j ->> '\$.story.second_fault' = 1"
 holds "EXISTS (SELECT * FROM json_each(j, '\$.story.steps') WHERE value ->> 'at_ns' = 30e9)" # the drift begins
