@@ -44,6 +44,6 @@ network:
     - {between: [west, eu], latency: 66ms..70ms}
 faults: [{at: 40s..50s, for: 30s, crash: leader}]
 END
-again --ride-out 2s --prefer failover_time.p99
+again --ride-out 2100ms --prefer failover_time.p99
 rules keep
 shorter "s ->> 'rejected' = 'trial' AND s ->> 'rides_out' BETWEEN 1 AND 1.99 AND s ->> 'preferred' < now ->> 'preferred'"
