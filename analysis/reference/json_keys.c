@@ -18,9 +18,7 @@
         {NULL, prefix "failed_goals[].metric", "the metric that fails it, or null"},               \
         {NULL, prefix "failed_goals[].seed", "of its worst run, or null"},                         \
         {NULL, prefix "failed_goals[].cause", "why that run failed, as text; or null"},            \
-    {                                                                                              \
-        NULL, prefix "failed_goals[].command", "explains that run; or null"                        \
-    }
+        {NULL, prefix "failed_goals[].command", "explains that run; or null"}
 
 /* `[]` stands for each element of a list, and NAME for a key that is the name of something. */
 static const struct json_key {
@@ -786,6 +784,12 @@ static const struct json_key {
     {NULL, "variants", "number of variants"},
     {NULL, "variant", "variant that the errors are about, or null"},
     {NULL, "seed", "seed that they are about, or null"},
+    {NULL, "samples", "files that `empirical` has read"},
+    {NULL, "samples[].file", "its path, as the scenario has it"},
+    {NULL, "samples[].column", "name of the column with the times, or null"},
+    {NULL, "samples[].count", "number of times"},
+    {NULL, "samples[].median", "their median in seconds; of round trips, half of it"},
+    {NULL, "samples[].max", "the same for their maximum"},
     DIAGNOSTIC_KEYS(""),
     SUITE_KEYS,
     DIAGNOSTIC_KEYS("scenarios[]."),

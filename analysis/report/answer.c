@@ -39,9 +39,12 @@ static bool write_about(struct report *r)
     text += strspn(text, "\n");
     while (*text != '\0')
         text = write_paragraph(r->out, text);
-    if (loaded == EXIT_WELL)
+    if (loaded == EXIT_WELL) {
+        struct sample_files samples = {};
+        sample_files_add(&r->arena, &samples, stored.scenario);
         fprintf(r->out, "<pre tabindex=\"0\">%s</pre>\n",
-                report_text(r, model_text(&r->arena, stored.scenario)));
+                report_text(r, model_text(&r->arena, stored.scenario, &samples)));
+    }
     load_stored_free(&stored);
     return loaded != EXIT_MACHINE
            || failure_set(r->failure, "%s: the first run could not be read", r->path);

@@ -22,6 +22,8 @@ struct finding {
     uint64_t seed;       /* the seed that draws wrong settings; 0: the error is in every seed */
     unsigned warnings;   /* that fail --strict */
     bool prints_model;
+    struct sample_files samples; /* of all variants */
+    struct arena arena;          /* for these */
 };
 
 /* Checks the settings that the first seeds draw: every choice, and many pairs of choices. */
@@ -50,10 +52,10 @@ static enum exit_status check_one(const struct check_request *request, const str
     return *checked == NULL ? status : check_draws(*checked, finding);
 }
 
-static void print_model(const struct scenario *scenario)
+static void print_model(const struct scenario *scenario, const struct sample_files *samples)
 {
     struct arena arena = {0};
-    text_line(model_text(&arena, scenario));
+    text_line(model_text(&arena, scenario, samples));
     arena_free(&arena);
     (void) fflush(text_out()); /* the warnings follow on standard error */
     (void) fflush(stdout);
@@ -80,8 +82,10 @@ static enum exit_status check_all(const struct check_request *request, const str
     for (unsigned i = 0; i < variants && status == EXIT_WELL; i++)
         status = check_one(request, loaded, document_variant_name(loaded->document, i), finding,
                            &all[i + 1]);
+    for (unsigned i = first; status == EXIT_WELL && i <= variants; i++)
+        sample_files_add(&finding->arena, &finding->samples, all[i]);
     if (status == EXIT_WELL && finding->prints_model)
-        print_model(all[first]);
+        print_model(all[first], &finding->samples);
     if (status == EXIT_WELL)
         finding->warnings
             = warnings_report(&request->load, loaded, all + first, variants + 1 - first, options);
@@ -99,6 +103,7 @@ enum exit_status check_loaded(const struct check_request *request, const struct 
         = check_all(request, loaded, document_variant_count(loaded->document), &finding);
     *found = finding.all;
     *warnings = finding.warnings;
+    arena_free(&finding.arena);
     return status;
 }
 
@@ -120,6 +125,22 @@ void check_diagnostics_clear(struct check_diagnostics *all)
     diagnostics_clear(&all->advice.notes);
 }
 
+static void put_samples(struct json *j, const struct sample_files *files)
+{
+    json_begin(j, "samples", '[');
+    for (size_t i = 0; i < files->count; i++) {
+        const struct sample_file *f = &files->all[i];
+        json_begin(j, NULL, '{');
+        json_text(j, "file", f->path);
+        json_text(j, "column", f->column);
+        json_unsigned(j, "count", f->count);
+        json_real(j, "median", true, (double) f->median / SECOND);
+        json_real(j, "max", true, (double) f->max / SECOND);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+}
+
 static void print_json(const char *file, unsigned variants, const struct finding *finding)
 {
     struct json j = {.out = stdout};
@@ -132,6 +153,7 @@ static void print_json(const char *file, unsigned variants, const struct finding
         json_unsigned(&j, "seed", finding->seed);
     else
         json_text(&j, "seed", NULL);
+    put_samples(&j, &finding->samples);
     check_diagnostics_put(&j, &finding->all);
     json_end(&j, '}');
 }
@@ -177,6 +199,7 @@ enum exit_status check_variants(const struct check_request *request)
             print_text(request, variants, &finding);
     }
     check_diagnostics_clear(&finding.all);
+    arena_free(&finding.arena);
     load_free(&loaded);
     return status;
 }

@@ -52,7 +52,11 @@ const struct distribution_info distribution_infos[DISTRIBUTION_KIND_COUNT] = {
      {{"file", PARAMETER_FILE}},
      "The file has one duration per line, or is a table, or the output of ping, fping, mtr or "
      "Prometheus. A table needs a heading that names the column with the times, as in "
-     "`seq,host,latency_ms` or `Time (s),Latency (ms)`. Each row must have one cell for each "
+     "`seq,host,latency_ms` or `Time (s),Latency (ms)`. If several columns could have the "
+     "times, choose one, as in empirical(FILE, column=pause_ms). Timestamps do not count: a "
+     "column named like `timestamp` or `start_ms`, or like `Time (s)` if it is the first one or "
+     "only rises. `conclave check` prints the column, its median and its maximum. "
+     "Each row must have one cell for each "
      "column; a row of totals is an error, and so is a last row named like `max` or `All`. A "
      "decimal comma, as in `1,25`, needs a heading such as `latency_ms`; beside it, `1.250` is an "
      "error. Rows without a time, such as `NaN` or `timeout`, are skipped, and so are those "

@@ -13,6 +13,7 @@
 #define TESTS_MAX 4u
 #define VARIANTS_MAX 6u
 #define ROW_COLUMNS (MODEL_COLUMNS - MODEL_INDENT)
+constexpr int NAME_COLUMNS = 28;
 
 static void write_heading(const struct model *m)
 {
@@ -233,7 +234,6 @@ static const char *differences(const struct model *m, const struct yaml *set)
 
 static void write_variants(struct model *m)
 {
-    enum { NAME_COLUMNS = 28 };
     const struct yaml *list = yaml_find(m->root, "variants", NULL);
     const uint32_t count = list != NULL ? list->count : 0;
     const uint32_t shown = count > VARIANTS_MAX ? VARIANTS_MAX - 1 : count;
@@ -258,7 +258,22 @@ static void write_variants(struct model *m)
                    (unsigned long long) m->s->seed);
 }
 
-const char *model_text(struct arena *arena, const struct scenario *scenario)
+static void write_samples(struct model *m, const struct sample_files *files)
+{
+    m->label = "samples";
+    for (size_t i = 0; i < files->count; i++) {
+        const struct sample_file *f = &files->all[i];
+        const char *source = f->path;
+        if (f->column != NULL)
+            source = TEXT(m, "%s, column `%s`", f->path, shortened(m, f->column, NAME_COLUMNS));
+        text_distrust(source);
+        model_line(m, "%s: median %s, max %s", source, phrase_time(f->median).text,
+                   phrase_time(f->max).text);
+    }
+}
+
+const char *model_text(struct arena *arena, const struct scenario *scenario,
+                       const struct sample_files *samples)
 {
     struct builder rows, fitted;
     struct model m
@@ -271,6 +286,7 @@ const char *model_text(struct arena *arena, const struct scenario *scenario)
     write_key(&m, m.root, "clock");
     write_key(&m, m.root, "disk");
     model_faults(&m);
+    write_samples(&m, samples);
     write_writes(&m);
     write_work(&m);
     write_tests(&m);

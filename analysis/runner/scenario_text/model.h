@@ -3,13 +3,15 @@
 #ifndef CONCLAVE_RUNNER_SCENARIO_TEXT_MODEL_H
 #define CONCLAVE_RUNNER_SCENARIO_TEXT_MODEL_H
 
+#include "analysis/runner/sample_files.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/arena.h"
 #include "sim/faults/fault.h"
 
 /* A heading, an empty line, and rows of at most 100 columns. The text lives in the arena. It has
  * names from the user, so print it through text_out(), or escape it. */
-const char *model_text(struct arena *arena, const struct scenario *scenario);
+const char *model_text(struct arena *arena, const struct scenario *scenario,
+                       const struct sample_files *samples);
 
 /* What a fault does, without its times: "the leader crashes". All commands describe a fault with
  * these words, which are fault_kind.words. `is_in_run`: the arguments name the nodes that one

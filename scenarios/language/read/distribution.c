@@ -4,9 +4,20 @@
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/read/refusal.h"
 #include "scenarios/language/samples/excerpt.h"
+#include "scenarios/language/samples/lines.h"
 #include "scenarios/language/text/units.h"
 
-/* Reads `FILE`, and then the unit of its numbers and `rtt` in any order. */
+/* The name in `column=NAME`; empty for another word. */
+static struct slice chosen_column(struct slice word)
+{
+    const char *equals = memchr(word.text, '=', word.length);
+    const size_t key = equals != NULL ? (size_t) (equals - word.text) : 0;
+    if (!is_word(trimmed(word.text, key), "column"))
+        return (struct slice){"", 0};
+    return trimmed(equals + 1, word.length - key - 1);
+}
+
+/* Reads `FILE`, and then the unit of its numbers, `rtt` and `column=NAME` in any order. */
 static bool read_empirical(struct reader *r, const struct yaml *at, struct slice inside,
                            struct distribution *into, struct measured_times *measured)
 {
@@ -18,6 +29,7 @@ static bool read_empirical(struct reader *r, const struct yaml *at, struct slice
         const char *comma = memchr(inside.text, ',', inside.length);
         const size_t length = comma != NULL ? (size_t) (comma - inside.text) : inside.length;
         const struct slice word = trimmed(inside.text, length);
+        const struct slice column = chosen_column(word);
         size_t bytes = 0;
         const char *unit = duration_unit_at(word.text, word.length, &bytes);
         inside.text += length + (comma != NULL);
@@ -30,8 +42,13 @@ static bool read_empirical(struct reader *r, const struct yaml *at, struct slice
             words.round_trips = true;
         } else if (unit != NULL && bytes == word.length) {
             words.unit = unit;
+        } else if (column.length > 0) {
+            words.column = arena_text(r->arena, column.text, column.length);
+            if (words.column == NULL)
+                return false;
         } else {
-            complain(r, at, "write for example `empirical(FILE, ms, rtt)`",
+            complain(r, at,
+                     "write for example `empirical(FILE, ms, rtt)`, or `column=NAME` for a column",
                      "`%.*s` is neither a unit nor `rtt`", (int) (length < 80 ? length : 80),
                      word.text);
             return false;

@@ -103,7 +103,7 @@ const struct input_place *note_input_place(struct reader *r, const struct yaml *
 }
 
 void share_input(struct reader *r, const struct input_place *place, const char *excerpt,
-                 const char *text)
+                 const char *text, const struct measured_times *times)
 {
     for (const struct shared_input *s = r->shared; s != NULL; s = s->next)
         if (strcmp(s->path, place->path) == 0 && strcmp(s->excerpt, excerpt) == 0)
@@ -116,6 +116,7 @@ void share_input(struct reader *r, const struct input_place *place, const char *
                                    excerpt,
                                    text != NULL ? text : place->text,
                                    text != NULL ? strlen(text) : place->length,
+                                   times,
                                    r->shared};
     r->shared = added;
 }

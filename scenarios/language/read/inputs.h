@@ -43,12 +43,13 @@ struct shared_input {
     const char *excerpt; /* its name (see excerpt.h); "": the text is the whole file */
     const char *text;
     size_t length;
+    const struct measured_times *times; /* of a file of samples; else NULL */
     const struct shared_input *next;
 };
 /* Adds an excerpt, or with "" and NULL the whole file, unless the scenario has that already. Does
  * nothing if memory is out; the arena knows that. */
 void share_input(struct reader *r, const struct input_place *place, const char *excerpt,
-                 const char *text);
+                 const char *text, const struct measured_times *times);
 const struct shared_input *scenario_shared_inputs(const struct scenario *scenario);
 
 /* The watcher hears the path of every such file, from any thread. It returns NULL, or a text that

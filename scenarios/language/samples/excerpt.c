@@ -76,7 +76,7 @@ static void repeat_remarks(struct reader *r, const struct yaml *at, const struct
     struct remark *copy = arena_take(r->arena, sizeof *copy);
     if (copy == NULL)
         return;
-    *copy = (struct remark){at, remarks->text, *into};
+    *copy = (struct remark){at, remarks->text, .next = *into};
     *into = copy;
 }
 
@@ -95,6 +95,6 @@ const void *read_table_file(struct reader *r, const struct table_reading *how)
         return NULL;
     repeat_remarks(r, how->at, result->remarks, &r->remarks);
     repeat_remarks(r, how->at, result->notes, &r->file_notes);
-    share_input(r, job.place, how->name, result->excerpt);
+    share_input(r, job.place, how->name, result->excerpt, how->gives_times ? result->value : NULL);
     return r->arena->failed ? NULL : result->value;
 }

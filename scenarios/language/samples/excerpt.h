@@ -24,6 +24,7 @@ struct table_reading {
                                 struct slice text);
     const char *(*write_excerpt)(struct arena *arena, const void *value);
     enum bad_bytes bad_bytes;
+    bool gives_times; /* the value is a struct measured_times */
 };
 
 /* Returns the value, which lives at least as long as the reader's arena. NULL after a diagnostic,

@@ -230,6 +230,6 @@ bool read_input_file(struct reader *r, const struct yaml *at, const char *path, 
     const struct input_place *place = find_input(r, at, path);
     if (place == NULL)
         return false;
-    share_input(r, place, "", NULL);
+    share_input(r, place, "", NULL, NULL);
     return decode_input(r, place, BAD_BYTES_NONE, text);
 }

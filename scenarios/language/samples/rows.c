@@ -8,125 +8,6 @@
 #include "scenarios/language/text/decimal.h"
 #include "scenarios/language/text/units.h"
 
-#define NO_COLUMN UINT32_MAX
-#define NAME_QUOTE_MAX 40u
-
-/* ---- Names of columns ------------------------------------------------------------------------ */
-
-/* The index of a data frame has no name. */
-static bool names_counter(struct slice name)
-{
-    static const char *const counters[]
-        = {"seq", "sequence", "n", "i", "no", "nr", "id", "index", "row", NULL};
-    return name.length == 0 || (has_any_word(name, counters) && unit_in_name(name) == NULL);
-}
-
-/* The first column of a series: `Time (s)`, `elapsed_s`, `timestamp`. */
-static bool names_clock(struct slice name)
-{
-    static const char *const clocks[] = {"t", "time", "timestamp", "date", "elapsed", NULL};
-    return is_any_word(next_letters(&name), clocks) && !names_latency(name);
-}
-
-bool names_index(struct slice name)
-{
-    return names_counter(name) || names_clock(name);
-}
-
-/* With such a column, a row stands for many samples. */
-static bool names_distribution(struct slice name)
-{
-    static const char *const counts[]
-        = {"count", "counts", "frequency", "requests", "packets", "samples", "occurrences", NULL};
-    static const char *const shares[] = {"quantile", "percentile", "cdf", "bucket", NULL};
-    return is_any_word(name, counts) || has_any_word(name, shares);
-}
-
-/* How a name speaks of times. */
-enum naming {
-    NAMES_NO_TIMES,
-    NAMES_VALUE,   /* `value`, or the `0` of a pandas series */
-    NAMES_UNIT,    /* `fsync_ms` */
-    NAMES_LATENCY, /* `latency` */
-    NAMES_BOTH,    /* `latency_ms` */
-};
-
-static enum naming naming_of(struct slice name)
-{
-    static const char *const other_times[]
-        = {"timestamp", "jitter", "stddev", "stdev", "std", "mdev", "timeout", "interval", NULL};
-    static const char *const instants[]
-        = {"start", "end", "stamp", "epoch", "unix", "uptime", "offset", NULL};
-    static const char *const attributes[]
-        = {"id", "no", "seq", "count", "loss", "host", "status", "size", "unit", NULL};
-    const bool has_unit = unit_in_name(name) != NULL;
-    if (has_any_word(name, other_times) || (!has_unit && has_any_word(name, attributes)))
-        return NAMES_NO_TIMES;
-    if (names_latency(name))
-        return has_unit ? NAMES_BOTH : NAMES_LATENCY;
-    if (is_word(name, "value") || is_word(name, "0"))
-        return NAMES_VALUE;
-    /* Beside other columns, `us` can be a site. */
-    const bool is_duration = has_unit && !has_any_word(name, instants) && !is_word(name, "us");
-    return is_duration ? NAMES_UNIT : NAMES_NO_TIMES;
-}
-
-static struct slice name_of(const struct text_table *t, uint32_t column)
-{
-    return table_cell(t->heading.text, t->separator, column);
-}
-
-/* What a heading says. Each member is NO_COLUMN if there is no such column. */
-struct columns {
-    uint32_t times, second; /* the first two that can have the times */
-    uint32_t distribution;
-};
-
-/* The first two columns with at least this naming. */
-static struct columns columns_from(const struct text_table *t, enum naming least)
-{
-    struct columns c = {NO_COLUMN, NO_COLUMN, NO_COLUMN};
-    struct slice rest = t->heading.text;
-    for (uint32_t column = 0; column < t->column_count; column++) {
-        const struct slice name = table_take_cell(&rest, t->separator);
-        if (names_distribution(name))
-            c.distribution = column;
-        if (naming_of(name) < least || (column == 0 && names_clock(name)))
-            continue;
-        if (c.times == NO_COLUMN)
-            c.times = column;
-        else if (c.second == NO_COLUMN)
-            c.second = column;
-    }
-    return c;
-}
-
-/* A name like `latency_ms` wins over those that only have a unit. */
-static struct columns columns_of(const struct text_table *t)
-{
-    const bool has_full_name = columns_from(t, NAMES_BOTH).times != NO_COLUMN;
-    struct columns c = columns_from(t, has_full_name ? NAMES_LATENCY : NAMES_VALUE);
-    if (c.times == NO_COLUMN || c.second != NO_COLUMN || has_full_name)
-        return c;
-    const enum naming naming = naming_of(name_of(t, c.times));
-    const bool has_index = names_index(name_of(t, 0));
-    bool is_clear;
-    if (naming == NAMES_UNIT) /* in the first column, it can be a clock or a bucket */
-        is_clear = c.times > 0 || c.distribution != NO_COLUMN;
-    else if (t->separator == ' ') /* `Ping results` is a title */
-        is_clear = false;
-    else
-        is_clear = naming == NAMES_LATENCY || (has_index && t->column_count == 2);
-    if (!is_clear)
-        c.times = NO_COLUMN;
-    return c;
-}
-
-bool names_column_of_times(const struct text_table *t)
-{
-    return t->column_count > 1 && columns_of(t).times != NO_COLUMN;
-}
-
 /* ---- Rows ------------------------------------------------------------------------------------ */
 
 /* Spreadsheets put quotes around a cell, or a separator behind it. */
@@ -201,7 +82,7 @@ static void find_rows_of_names(struct text_table *t)
     whole.first_row = t->first_line;
     whole.title_count = 0;
     whole = table_under_comment(&whole);
-    if (columns_from(&whole, NAMES_BOTH).times != NO_COLUMN && is_headed_by_comment(&whole)
+    if (names_latency_with_unit(&whole) && is_headed_by_comment(&whole)
         && !has(whole.first_row.text, " : "))
         *t = whole;
 }
@@ -324,10 +205,10 @@ static bool check_comment_above(struct samples *s, const struct text_table *t,
 /* Whether the separator can also be a part of one name, as in `Latency in ms` or `Latenz,ms`. */
 static bool can_be_one_name(const struct text_table *t)
 {
-    if (t->separator != ',' || names_counter(name_of(t, 0)))
+    if (t->separator != ',' || names_counter(column_name(t, 0)))
         return t->separator == ' ';
-    const bool ends_with_unit = t->column_count == 2 && unit_called(name_of(t, 1)) != NULL;
-    return has(t->heading.text, ", ") || (ends_with_unit && !names_clock(name_of(t, 0)));
+    const bool ends_with_unit = t->column_count == 2 && unit_called(column_name(t, 1)) != NULL;
+    return has(t->heading.text, ", ") || (ends_with_unit && !names_clock(column_name(t, 0)));
 }
 
 /* Only such a heading makes `1,20` one number: `ms`, `Latency (ms)` or `Latency, ms`. */
@@ -335,8 +216,8 @@ static bool names_only_column(const struct text_table *t)
 {
     if (t->separator == ' ')
         return names_latency(t->heading.text) || unit_in_name(value_of(t->heading.text)) != NULL;
-    return has(t->heading.text, ", ") && names_latency(name_of(t, 0))
-           && unit_called(name_of(t, 1)) != NULL;
+    return has(t->heading.text, ", ") && names_latency(column_name(t, 0))
+           && unit_called(column_name(t, 1)) != NULL;
 }
 
 static bool has_several_cells(struct slice line)
@@ -384,7 +265,8 @@ static bool read_only_column(struct samples *s, const struct text_table *t)
         return refuse_unknown(s, value_of(row.text),
                               "replace it by a heading like `latency_ms`, or write that above it",
                               "can be a sample, or the heading of a pandas series");
-    if (!read_name(s, t, value_of(t->heading.text)))
+    s->column = value_of(t->heading.text);
+    if (!read_name(s, t, s->column))
         return false;
     for (; table_has_line(&row); table_advance(&row)) {
         s->line = row.number;
@@ -448,7 +330,7 @@ static bool is_heading(const struct text_table *t, struct table_line row)
     if (has_digit(row.text))
         return false;
     table_set_heading(&own, row);
-    return own.column_count > 1 && columns_from(&own, NAMES_BOTH).times != NO_COLUMN;
+    return own.column_count > 1 && names_latency_with_unit(&own);
 }
 
 /* As the last line above the rows, `-,ms,` has taken the place of the heading. */
@@ -498,40 +380,6 @@ static struct slice label_of(const struct text_table *t, uint32_t times, struct 
     return cell;
 }
 
-static const char *quoted_name(struct samples *s, const struct text_table *t, uint32_t column)
-{
-    const struct slice name = name_of(t, column);
-    const int length = (int) (name.length < NAME_QUOTE_MAX ? name.length : NAME_QUOTE_MAX);
-    const char *quoted = arena_format(s->reader->arena, "`%.*s`", length, name.text);
-    return quoted != NULL ? quoted : "";
-}
-
-static bool check_columns(struct samples *s, const struct text_table *t, struct columns c)
-{
-    struct arena *arena = s->reader->arena;
-    s->line = t->heading.number;
-    if (!check_unit_bytes(s, t->heading.text))
-        return false;
-    if (c.distribution != NO_COLUMN)
-        return refuse_line(
-            s, "save one row for each sample; if the rows are samples, rename that column",
-            arena_format(arena, "has the column %s, so its rows are no single samples",
-                         quoted_name(s, t, c.distribution)));
-    if (c.second != NO_COLUMN)
-        return refuse_line(
-            s, "keep one of them, or name only one like `latency_ms`",
-            arena_format(arena, "names several columns that can have the times, such as %s and %s",
-                         quoted_name(s, t, c.times), quoted_name(s, t, c.second)));
-    return true;
-}
-
-bool find_column_of_times(struct samples *s, const struct text_table *t, uint32_t *column)
-{
-    const struct columns c = columns_of(t);
-    *column = c.times;
-    return check_columns(s, t, c);
-}
-
 /* Between commas, a cell like `"1,2"` is more often a list. */
 static bool shows_decimal_comma(const struct text_table *t, struct slice row)
 {
@@ -544,15 +392,18 @@ static bool shows_decimal_comma(const struct text_table *t, struct slice row)
 static bool read_named_column(struct samples *s, const struct text_table *t)
 {
     static const char *const keys[] = {"id", "index", NULL}; /* these can be text */
-    const struct columns c = columns_of(t);
-    const struct slice first = name_of(t, 0);
-    const bool is_key = first.length == 0 || has_any_word(first, keys);
-    const bool is_numbered = c.times > 0 && !is_key && names_index(first);
-    if (!check_columns(s, t, c) || !read_name(s, t, name_of(t, c.times)))
+    uint32_t times;
+    if (!find_column_of_times(s, t, &times))
         return false;
-    const struct outcome_columns outcomes = outcome_columns_of(t, c.times);
+    s->column = column_name(t, times);
+    const struct slice first = column_name(t, 0);
+    const bool is_key = first.length == 0 || has_any_word(first, keys);
+    const bool is_numbered = times > 0 && !is_key && names_index(first);
+    if (!read_name(s, t, s->column))
+        return false;
+    const struct outcome_columns outcomes = outcome_columns_of(t, times);
     for (struct table_line row = t->first_row; table_has_line(&row); table_advance(&row)) {
-        if (!check_row(s, t, &row, label_of(t, c.times, row.text)))
+        if (!check_row(s, t, &row, label_of(t, times, row.text)))
             return false;
         if (is_numbered && !has_digit(table_cell(row.text, t->separator, 0)))
             return refuse_total(s);
@@ -566,16 +417,38 @@ static bool read_named_column(struct samples *s, const struct text_table *t)
         }
         if (!outcome.is_answered)
             s->lost_count++;
-        else if (!read_value(s, table_cell(row.text, t->separator, c.times)))
+        else if (!read_value(s, table_cell(row.text, t->separator, times)))
             return false;
     }
     return true;
+}
+
+/* The heading is the first line with the chosen name, so that name need not speak of times. */
+static bool read_chosen_column(struct samples *s, struct slice text)
+{
+    const struct text_table usual = sample_table_of(text);
+    struct text_table t = usual;
+    if (names_column(&t, s->words.column))
+        return read_named_column(s, &t);
+    t.title_count = 0;
+    for (struct table_line line = t.first_line; table_has_line(&line); t.title_count++) {
+        table_set_heading(&t, line);
+        table_advance(&line);
+        t.first_row = line;
+        if (names_column(&t, s->words.column)) {
+            table_skip_headings(&t);
+            return read_named_column(s, &t);
+        }
+    }
+    return refuse_unknown_column(s, &usual);
 }
 
 bool read_rows(struct samples *s, struct slice text)
 {
     const struct text_table t = sample_table_of(text);
     const bool has_one_column = can_be_one_name(&t) && is_one_value(t.first_row.text);
+    if (s->words.column != NULL && !is_word(value_of(t.heading.text), s->words.column))
+        return read_chosen_column(s, text);
     return names_column_of_times(&t) && !has_one_column ? read_named_column(s, &t)
                                                         : read_only_column(s, &t);
 }

@@ -81,7 +81,7 @@ static const void *read_excerpt(struct reader *r, const struct table_reading *ho
     struct samples s = {.reader = r};
     struct measured_times *times = arena_take(r->arena, sizeof *times);
     if (times != NULL && take_times(&s, text)) {
-        *times = (struct measured_times){s.table, s.count, s.has_loss, s.loss};
+        *times = (struct measured_times){s.table, s.count, s.has_loss, s.loss, NULL};
         return times;
     }
     if (!r->arena->failed)
@@ -92,10 +92,18 @@ static const void *read_excerpt(struct reader *r, const struct table_reading *ho
 const struct measured_times *read_sample_file(struct reader *r, const struct yaml *at,
                                               const char *path, const struct sample_words *words)
 {
-    const char *name
-        = arena_format(r->arena, "samples%s%s%s", words->unit != NULL ? " " : "",
-                       words->unit != NULL ? words->unit : "", words->round_trips ? " rtt" : "");
-    const struct table_reading how = {at,         path,         name,          .arguments = words,
-                                      read_table, read_excerpt, write_excerpt, BAD_BYTES_MARKED};
+    const bool has_unit = words->unit != NULL, has_column = words->column != NULL;
+    const char *name = arena_format(r->arena, "samples%s%s%s%s%s", has_unit ? " " : "",
+                                    has_unit ? words->unit : "", words->round_trips ? " rtt" : "",
+                                    has_column ? " column=" : "", has_column ? words->column : "");
+    const struct table_reading how = {at,
+                                      path,
+                                      name,
+                                      .arguments = words,
+                                      read_table,
+                                      read_excerpt,
+                                      write_excerpt,
+                                      BAD_BYTES_MARKED,
+                                      .gives_times = true};
     return name != NULL ? read_table_file(r, &how) : NULL;
 }

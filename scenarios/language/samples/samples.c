@@ -349,7 +349,7 @@ static bool read_text(struct samples *s, struct slice text)
         return false;
     const struct slice inner = trimmed(text.text, text.length);
     /* A cell can have a text that ping or Prometheus could have written, such as `?wait=5s`. */
-    if (!is_json(inner) && is_table_of_times(text))
+    if (s->words.column != NULL || (!is_json(inner) && is_table_of_times(text)))
         return read_rows(s, text);
     if (!check_no_gc_log(text, &s->refusal))
         return false;
@@ -380,7 +380,9 @@ bool read_samples(struct reader *r, const struct yaml *at, const char *path, str
         const double lost = s.loss_sum / s.loss_count;
         set_loss(&s, s.words.round_trips ? loss_each_way(lost) : lost);
     }
-    *into = (struct measured_times){s.table, s.count, s.has_loss, s.loss};
+    *into = (struct measured_times){s.table, s.count, s.has_loss, s.loss, NULL};
+    if (s.column.length > 0)
+        into->column = arena_text(r->arena, s.column.text, s.column.length);
     if (s.lost_count > 0)
         note_about_file(r, at, path, SKIPPED_SAMPLES, s.lost_count, s.lost_count + s.count);
     if (s.has_gaps)

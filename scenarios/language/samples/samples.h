@@ -15,15 +15,17 @@ struct slice trimmed(const char *text, size_t length);
 
 /* What the scenario says about the file's numbers. */
 struct sample_words {
-    const char *unit; /* of numbers without a unit; NULL: the scenario does not say */
-    bool round_trips; /* the file has round trips; half of one is a latency */
+    const char *unit;   /* of numbers without a unit; NULL: the scenario does not say */
+    bool round_trips;   /* the file has round trips; half of one is a latency */
+    const char *column; /* the name of the column with the times; NULL: the heading decides */
 };
 
 struct measured_times {
     const int64_t *table; /* one-way, sorted */
     uint32_t count;
-    bool has_loss; /* ping, fping or mtr has counted its probes, or a column has the loss */
-    uint64_t loss; /* the rate in each direction, as in struct link_conditions */
+    bool has_loss;      /* ping, fping or mtr has counted its probes, or a column has the loss */
+    uint64_t loss;      /* the rate in each direction, as in struct link_conditions */
+    const char *column; /* its name in the heading; NULL if the file has no named column */
 };
 
 /* Reads the text of a file; the table lies in the reader's arena. Returns false after a

@@ -272,9 +272,10 @@ void note_about_file(struct reader *r, const struct yaml *at, const char *path, 
     const struct remark *last = r->file_notes;
     if (last != NULL && last->at == at)
         *note = (struct remark){at, arena_format(r->arena, "%s. Also %s", last->text, sentence),
-                                last->next};
+                                .next = last->next};
     else
-        *note = (struct remark){at, arena_format(r->arena, "%.200s: %s", path, sentence), last};
+        *note = (struct remark){at, arena_format(r->arena, "%.200s: %s", path, sentence),
+                                .next = last};
     if (note->text != NULL)
         r->file_notes = note;
 }

@@ -60,6 +60,18 @@ sqlite3 times.db "UPDATE recording_text SET text = text || '1 1' || char(10)"
 ends_with 1 run times.db 1
 says 'are damaged'
 
+# ---- The scenario chooses among several columns, and `check` shows what was read ----
+printf '%s\n' gc,duration_ms,pause_ms 1,900,100 2,1500,200 3,9000,600 >gc.csv
+pauses() { printf '%shiccups: [{pause: all, every: 1s, for: "empirical(%s)"}]\n' "$head" "$1" >gc.yaml; }
+pauses gc.csv && refuses '`duration_ms` and `pause_ms`' check gc.yaml && says 'gc.csv, line 1' 'column=NAME'
+pauses 'gc.csv, column=pause_ms' && ends_with 0 check gc.yaml --json
+is samples '[{"file":"gc.csv","column":"pause_ms","count":3,"median":0.2,"max":0.6}]'
+ends_with 0 check gc.yaml && says 'gc.csv, column `pause_ms`: median 200 ms, max 600 ms'
+echo 'variants: [{name: own}, {name: whole, set: {disk.sync: "empirical(gc.csv, column=duration_ms)"}}]' >>gc.yaml
+ends_with 0 check gc.yaml --json && is 'samples[1].max' 9
+ends_with 0 sweep gc.yaml --runs 1 && rm gc.csv
+for run in 1 2; do ends_with 0 replay gc.db "$run"; done
+
 # ---- A command sees one version of a file ----
 printf '%snetwork: {latency: empirical(growing.txt)}\n' "$head" >growing.yaml
 echo 1ms >growing.txt

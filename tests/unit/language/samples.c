@@ -419,6 +419,55 @@ Test(samples, the_heading_names_the_column_with_the_times)
     EXPECT_SAMPLES(saved, NULL, false);
 }
 
+Test(samples, timestamps_are_no_candidates_and_a_single_candidate_is_read_in_any_place)
+{
+    static const struct saved saved[] = {
+        {"pause_ms,collector\n20,G1\n", "20000"},
+        {"collector,pause_ms\nG1,20\n", "20000"},
+        {"seq,time_ms\n1,1\n2,2\n3,3\n", "1000 2000 3000"},
+        {",Time (s),Latency (ms)\n0,0.1,22\n1,0.2,20\n2,0.25,21\n", "20000 21000 22000"},
+        {"pause_ms,elapsed_s\n22,1\n20,2\n21,3\n", "20000 21000 22000"},
+        {"pause_ms,timestamp_ms,start_s,created_at_ms\n20,7,7,7\n", "20000"},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+}
+
+#define SEVERAL "f, line 1: this line names several columns that can have the times: "
+#define CHOOSE " (choose one with `empirical(FILE, column=NAME)`)"
+
+Test(samples, several_columns_that_can_have_the_times_are_named)
+{
+    static const struct saved saved[] = {
+        {"gc,duration_ms,pause_ms\n1,900,100\n", SEVERAL "`duration_ms` and `pause_ms`" CHOOSE},
+        {"pause_ms,safepoint_delay_ms\n100,1\n",
+         SEVERAL "`pause_ms` and `safepoint_delay_ms`" CHOOSE},
+        {"gc,duration,pause\n1,900ms,100ms\n", SEVERAL "`duration` and `pause`" CHOOSE},
+        {"a_ms,b_ms,rtt_ms\n1,2,3\n", SEVERAL "`a_ms`, `b_ms` and `rtt_ms`" CHOOSE},
+        {"op,time_s,delay_ms\na,0.1,1\nb,0.3,2\nc,0.25,3\nd,0.4,4\n",
+         SEVERAL "`time_s` and `delay_ms`" CHOOSE},
+    };
+    EXPECT_SAMPLES(saved, NULL, false);
+    static const struct saved trips[] = {{"a_ms,b_ms,rtt_ms\n1,2,4\n", "2000"}};
+    EXPECT_SAMPLES(trips, NULL, true);
+}
+
+Test(samples, the_scenario_can_choose_any_column)
+{
+    static const struct saved saved[] = {
+        {"gc,duration_ms,stw\n1,900,100\n", "100000"},
+        {"GC log\n\nSTW;gc\n1,5;young\n", "1500"},
+        {"GC log\nkind,stw\nyoung,100\nkind,stw\nold,200\n", "100000 200000"},
+        {"# gc,duration_ms,stw\n1,900,100\n", "100000"},
+        {"stw\n100\n", "100000"},
+        {"stw,stw\n1,2\n", SEVERAL "`stw` and `stw` (give each column its own name)"},
+        {"gc,duration_ms,pause_ms\n1,900,100\n", "f, line 1: this line has no column `stw` (its "
+                                                 "times are in `duration_ms` and `pause_ms`)"},
+        {"100\n", "f, line 1: this line has no column `stw` (write a name from the file's heading, "
+                  "or remove `column`)"},
+    };
+    EXPECT_SAMPLES(saved, "ms", .column = "stw");
+}
+
 Test(samples, one_value_per_line_has_decimal_commas_below_a_heading_or_in_quotes)
 {
     static const struct saved saved[] = {

@@ -14,6 +14,7 @@ struct saved {
 
 void expect_samples(const struct saved *saved, size_t count, struct sample_words words);
 #define EXPECT_SAMPLES(saved, ...)                                                                 \
-    expect_samples(saved, sizeof(saved) / sizeof *(saved), (struct sample_words) {__VA_ARGS__})
+    expect_samples(saved, sizeof(saved) / sizeof *(saved),                                         \
+                   (struct sample_words) {.unit = __VA_ARGS__})
 
 #endif
