@@ -21,7 +21,7 @@ struct run_request {
  * EXIT_FAILED: see run_record_failed(). */
 enum exit_status run_scenario(const struct run_request *request);
 /* After runs of a scenario were stored: says so if the database also has runs of another text
- * with the same title and variant. */
-void run_note_other_texts(const char *db);
+ * with the same title and variant, or runs of one scenario with different inputs. */
+void run_note_mixed_runs(const char *db);
 
 #endif

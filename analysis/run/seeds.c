@@ -316,7 +316,7 @@ bool suite_run_seeds(struct suite *s, struct plan *plan, const char *warnings, s
         tell_interrupted(&w);
     } else if (!s->failure.set) {
         if (is_storing(s))
-            run_note_other_texts(s->run->db);
+            run_note_mixed_runs(s->run->db);
         if (series_explain(&w.series, NULL, &s->failure))
             case_describe(&w.series, s->run, !s->report.is_single, c);
     }

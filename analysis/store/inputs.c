@@ -4,9 +4,12 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
+#include "analysis/base/text.h"
 #include "analysis/record/origins.h"
 #include "scenarios/language/read/describe.h"
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/wording.h"
+#include "scenarios/language/text/yaml.h"
 #include "sim/guest.h"
 
 static void write_plugin(struct arena *arena, FILE *out, const struct algorithm *algorithm,
@@ -17,7 +20,7 @@ static void write_plugin(struct arena *arena, FILE *out, const struct algorithm 
         return;
     if (!*first)
         (void) fputc(',', out);
-    json_quote(out, arena_format(arena, "plug-in %s", algorithm->name));
+    json_quote(out, arena_format(arena, INPUTS_PLUG_IN "%s", algorithm->name));
     fprintf(out, ":\"%s\"", digest);
     *first = false;
 }
@@ -33,6 +36,77 @@ const char *inputs_text(struct arena *arena, const struct scenario *s)
     write_plugin(arena, out, guest_in(s->algorithm, s->config), &first);
     (void) fputc('}', out);
     return builder_close(&b);
+}
+
+constexpr int DIGITS_COMPARED = 8; /* as in INPUTS_LINES_SQL */
+
+static const char *with_line(struct arena *arena, const char *lines, const char *line,
+                             size_t length)
+{
+    return arena_format(arena, "%s%s%.*s", lines, *lines != '\0' ? "\n" : "", (int) length, line);
+}
+
+const char *inputs_lines(struct arena *arena, const struct scenario *s)
+{
+    const char *json = inputs_text(arena, s), *lines = "";
+    struct source *source = arena_take(arena, sizeof *source);
+    struct diagnostics ignored = {};
+    *source = (struct source){"inputs", json, strlen(json)};
+    const struct yaml *map = yaml_read(arena, source, 0, &ignored);
+    diagnostics_clear(&ignored);
+    for (uint32_t i = 0; map != NULL && i < map->count; i++) {
+        const char *line = arena_format(arena, "%s=%.*s", map->entries[i].key->text,
+                                        DIGITS_COMPARED, map->entries[i].value->text);
+        lines = with_line(arena, lines, line, strlen(line));
+    }
+    return lines;
+}
+
+/* With its `=`. A path may contain that character, a digest may not. */
+static size_t name_length(const char *line)
+{
+    size_t length = strcspn(line, "\n");
+    while (length > 0 && line[length - 1] != '=')
+        length--;
+    return length;
+}
+
+static bool has_line(const char *lines, const char *wanted)
+{
+    const size_t length = strcspn(wanted, "\n");
+    for (const char *at = lines; *at != '\0'; at = line_after(at))
+        if (strcspn(at, "\n") == length && strncmp(at, wanted, length) == 0)
+            return true;
+    return false;
+}
+
+static bool has_name(const char *lines, const char *wanted)
+{
+    const size_t length = name_length(wanted);
+    for (const char *at = lines; *at != '\0'; at = line_after(at))
+        if (name_length(at) == length && strncmp(at, wanted, length) == 0)
+            return true;
+    return false;
+}
+
+const char *inputs_changed(struct arena *arena, const char *known, const char *lines)
+{
+    for (const char *at = lines; *at != '\0'; at = line_after(at)) {
+        if (name_length(at) == 0 || has_line(known, at) || !has_name(known, at))
+            continue;
+        const char *name = arena_text(arena, at, name_length(at) - 1);
+        text_distrust(name);
+        return name;
+    }
+    return NULL;
+}
+
+const char *inputs_join(struct arena *arena, const char *known, const char *lines)
+{
+    for (const char *at = lines; *at != '\0'; at = line_after(at))
+        if (!has_line(known, at))
+            known = with_line(arena, known, at, strcspn(at, "\n"));
+    return known;
 }
 
 #define VALUE_MAX 4096

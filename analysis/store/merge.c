@@ -12,6 +12,7 @@
 #include "analysis/base/distinct.h"
 #include "analysis/base/memory.h"
 #include "analysis/base/output.h"
+#include "analysis/store/changed_inputs.h"
 #include "analysis/store/copy.h"
 #include "analysis/store/earlier.h"
 #include "analysis/store/identity.h"
@@ -393,26 +394,17 @@ static bool admit_run(struct merge *m, unsigned input, int64_t run, struct failu
 
 /* Whether each file of samples and each plug-in was the same in all runs. Scenarios in two folders
  * can give two files the same name, so each variant is checked alone if that is enough. */
-static bool inputs_agree(const struct merge *m, struct failure *failure)
+static bool inputs_agree(struct merge *m, struct failure *failure)
 {
-    sqlite3_stmt *statement;
-    if (sqlite3_prepare_v2(m->db,
-                           "SELECT key FROM (SELECT DISTINCT variant, inputs FROM run"
-                           " JOIN origin ON run_id = run.id), json_each(inputs)"
-                           " GROUP BY key, CASE WHEN ?1 THEN variant END"
-                           " HAVING count(DISTINCT value) > 1 LIMIT 1",
-                           -1, &statement, NULL)
-        != SQLITE_OK)
+    const char *changed;
+    if (!changed_input_among_runs(m->db, each_shard_has_all_variants(m) ? "variant" : "''",
+                                  &m->arena, &changed))
         return fail(m, failure);
-    (void) sqlite3_bind_int(statement, 1, each_shard_has_all_variants(m));
-    bool found = sqlite3_step(statement) == SQLITE_ROW;
-    const char *file = found ? (const char *) sqlite3_column_text(statement, 0) : NULL;
-    if (found)
-        (void) failure_set_user(failure,
-                                "`%s` changed between the runs of these databases, so they are not "
-                                "shards of one sweep; nothing was written",
-                                file == NULL ? "" : file);
-    return (sqlite3_finalize(statement) == SQLITE_OK || fail(m, failure)) && !found;
+    return changed == NULL
+           || failure_set_user(failure,
+                               "`%s` changed between the runs of these databases, so they are not "
+                               "shards of one sweep; nothing was written",
+                               changed);
 }
 
 /* The result is a sweep without shards, unless runs are missing. */

@@ -8,6 +8,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/distinct.h"
 #include "analysis/base/phrase.h"
+#include "analysis/store/changed_inputs.h"
 #include "analysis/store/numbering.h"
 #include "analysis/store/places.h"
 #include "analysis/store/planned_variants.h"
@@ -311,6 +312,22 @@ static bool find_stranger(const struct old_runs *old, const char *condition, con
     return true;
 }
 
+/* The same for the runs that a replacement keeps, which must also have the same inputs. */
+static bool find_obstacle(const struct old_runs *old, const char **words)
+{
+    struct answer schema;
+    const char *changed = NULL;
+    if (!find_stranger(old, out_of_scope(old), words) || !ask(old, &schema, "PRAGMA user_version"))
+        return false;
+    if (*words != NULL || schema.numbers[0] < schema_tables[TABLE_ORIGIN].since)
+        return true;
+    if (!changed_input_for_sweep(old->db, old->scope, out_of_scope(old), old->arena, &changed))
+        return false;
+    if (changed != NULL)
+        *words = arena_format(old->arena, "other inputs: `%s` has changed", changed);
+    return true;
+}
+
 /* No option lets a sweep delete observed runs, or those of another scenario. */
 static bool are_of_this_scenario(const struct old_runs *old)
 {
@@ -415,7 +432,7 @@ static bool advise_replacement(const struct old_runs *old, const char **advice)
 {
     const char *obstacle, *words;
     int64_t count;
-    if (!find_stranger(old, out_of_scope(old), &obstacle)
+    if (!find_obstacle(old, &obstacle)
         || !describe(old, obstacle == NULL ? in_scope(old) : ALL, &count, &words))
         return false;
     *advice = count == 0 ? "--replace would add the new runs, and delete none"
@@ -450,7 +467,7 @@ bool old_runs_allow_more(const struct old_runs *old, bool resume)
 bool old_runs_allow_replacement(const struct old_runs *old, struct replacement *replacement)
 {
     const char *stranger, *advice, *kept;
-    if (!are_of_this_scenario(old) || !find_stranger(old, out_of_scope(old), &stranger)
+    if (!are_of_this_scenario(old) || !find_obstacle(old, &stranger)
         || !describe(old, out_of_scope(old), &replacement->kept, &kept))
         return false;
     if (stranger == NULL)

@@ -54,8 +54,8 @@ struct replacement {
  * the same text and build. A refusal names the runs that --replace would delete. */
 [[nodiscard]] bool old_runs_allow_more(const struct old_runs *old, bool resume);
 /* Whether the sweep may replace runs. All runs must be simulated and have the scenario's title.
- * Those that stay must also have its text and this build, and their variants must be complete.
- * If runs stay in a shard, each shard must get a new run. */
+ * Those that stay must also have its text, its inputs and this build, and their variants must be
+ * complete. If runs stay in a shard, each shard must get a new run. */
 [[nodiscard]] bool old_runs_allow_replacement(const struct old_runs *old,
                                               struct replacement *replacement);
 /* Whether a run that --replace would delete has a number up to `offset`; see numbering.h. */

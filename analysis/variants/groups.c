@@ -7,6 +7,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/memory.h"
 #include "analysis/store/identity.h"
+#include "analysis/store/inputs.h"
 #include "analysis/store/numbering.h"
 #include "analysis/store/places.h"
 #include "analysis/store/stored_wording.h"
@@ -25,58 +26,23 @@ struct reading {
     struct distinct keys;           /* one for each group, with the same number */
 };
 
-/* The line with the same key as the line at `wanted`, or NULL. A key may contain `=`, a value may
- * not. */
-static const char *find_line(const char *lines, const char *wanted)
-{
-    size_t key = strcspn(wanted, "\n");
-    while (key > 0 && wanted[key - 1] != '=')
-        key--;
-    while (*lines != '\0' && strncmp(lines, wanted, key) != 0)
-        lines = line_after(lines);
-    return *lines == '\0' ? NULL : lines;
-}
-
-static bool is_same_line(const char *a, const char *b)
-{
-    size_t length = strcspn(a, "\n");
-    return strcspn(b, "\n") == length && strncmp(a, b, length) == 0;
-}
-
-/* Whether no file of `inputs` had other contents in the group's runs. If the seed draws settings,
- * the runs of a group may use different files. */
-static bool agrees_with(const struct run_group *g, const char *inputs)
-{
-    if (g->texts[GROUP_INPUTS] == inputs)
-        return true;
-    for (const char *at = inputs; *at != '\0'; at = line_after(at)) {
-        const char *own = find_line(g->texts[GROUP_INPUTS], at);
-        if (own != NULL && !is_same_line(own, at))
-            return false;
-    }
-    return true;
-}
-
 static const char *keep_text(struct run_groups *g, const char *text, size_t length)
 {
     return distinct_entry(&g->texts, text, length)->text;
 }
 
-/* Remembers the files that the group's earlier runs did not use. */
-static void add_inputs(struct run_groups *groups, struct run_group *g, const char *inputs)
+/* Remembers the files that the group's earlier runs did not use, unless one has changed. If the
+ * seed draws settings, the runs of a group may use different files. */
+static bool take_inputs(struct run_groups *groups, struct run_group *g, const char *inputs)
 {
-    for (const char *at = inputs; *at != '\0'; at += *at == '\n') {
-        const char *before = g->texts[GROUP_INPUTS];
-        size_t length = strcspn(at, "\n"), size = strlen(before) + length + 2;
-        if (find_line(before, at) == NULL) {
-            char *grown = memory_array(size, 1);
-            int written = snprintf(grown, size, "%s%s%.*s", before, *before == '\0' ? "" : "\n",
-                                   (int) length, at);
-            g->texts[GROUP_INPUTS] = keep_text(groups, grown, (size_t) written);
-            free(grown);
-        }
-        at += length;
+    struct arena arena = {};
+    const bool are_same = inputs_changed(&arena, g->texts[GROUP_INPUTS], inputs) == NULL;
+    if (are_same) {
+        const char *all = inputs_join(&arena, g->texts[GROUP_INPUTS], inputs);
+        g->texts[GROUP_INPUTS] = keep_text(groups, all, strlen(all));
     }
+    arena_free(&arena);
+    return are_same;
 }
 
 /* Finds the group with these contents, or adds it. A group whose runs used other contents of the
@@ -95,10 +61,8 @@ static uint32_t find_group(struct reading *r, const struct run_group *new)
             ARRAY_APPEND(NULL, g->groups, g->count, *new);
             return group;
         }
-        if (agrees_with(&g->groups[group], new->texts[GROUP_INPUTS])) {
-            add_inputs(g, &g->groups[group], new->texts[GROUP_INPUTS]);
+        if (take_inputs(g, &g->groups[group], new->texts[GROUP_INPUTS]))
             return group;
-        }
     }
 }
 
@@ -443,4 +407,43 @@ uint32_t groups_of(const struct run_groups *g, int64_t run)
             high = middle;
     }
     return GROUP_NONE;
+}
+
+/* ---- Changed inputs -------------------------------------------------------------------------- */
+
+static bool share_text(const struct run_group *a, const struct run_group *b)
+{
+    return a->texts[GROUP_SCENARIO_TEXT] == b->texts[GROUP_SCENARIO_TEXT];
+}
+
+static bool sets_base(const struct run_group *g)
+{
+    for (const char *at = g->texts[GROUP_SETTINGS]; *at != '\0'; at = line_after(at))
+        if (starts_with(at, "extends="))
+            return true;
+    return false;
+}
+
+/* Scenarios or bases in two folders can have the same text, and read their own data under the same
+ * name. Only two such scenarios give two variants the same settings. */
+static bool are_of_two_folders(const struct run_group *a, const struct run_group *b)
+{
+    const bool share_settings = a->texts[GROUP_SETTINGS] == b->texts[GROUP_SETTINGS];
+    return a->texts[GROUP_VARIANT] != b->texts[GROUP_VARIANT]
+           && (share_settings || (sets_base(a) && sets_base(b)));
+}
+
+const char *groups_changed_input(const struct run_groups *groups, struct arena *arena)
+{
+    const char *changed = NULL;
+    for (const struct run_group *a = groups->groups; a < groups->groups + groups->count; a++)
+        for (const struct run_group *b = groups->groups; b < a; b++) {
+            const char *own = a->texts[GROUP_INPUTS], *other = b->texts[GROUP_INPUTS];
+            const char *name
+                = own != other && share_text(a, b) ? inputs_changed(arena, other, own) : NULL;
+            if (name != NULL && are_of_two_folders(a, b))
+                return NULL;
+            changed = changed != NULL ? changed : name;
+        }
+    return changed;
 }

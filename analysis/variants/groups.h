@@ -86,6 +86,8 @@ uint32_t groups_of(const struct run_groups *groups, int64_t run);
 int64_t groups_first_run(const struct run_groups *groups, uint32_t group);
 
 bool groups_differ_in_algorithm(const struct run_groups *groups);
+/* A file of samples or a plug-in that has changed between two variants of one scenario; or NULL. */
+const char *groups_changed_input(const struct run_groups *groups, struct arena *arena);
 
 /* The length of the shortest clear form of a title: up to its first comma or colon, or all of it if
  * another title begins in the same way. In bytes. */

@@ -7,8 +7,8 @@
 #include "analysis/base/array.h"
 #include "analysis/base/memory.h"
 #include "analysis/search/sweep/sweep.h"
+#include "analysis/store/changed_inputs.h"
 #include "analysis/store/identity.h"
-#include "analysis/store/inputs.h"
 #include "analysis/store/read/metrics.h"
 #include "analysis/store/read/runs.h"
 #include "analysis/store/stored_untested.h"
@@ -272,27 +272,15 @@ static bool find_index(const struct sweep *s, int64_t run, uint64_t *index)
     return found != NULL;
 }
 
-/* Checks one run for each set of files that the runs of a variant used. */
-static bool recall_inputs(struct sweep *s, const struct stored_inputs *row)
+static bool check_inputs(struct sweep *s, struct database *d)
 {
-    uint64_t index;
-    if (!find_index(s, row->run, &index))
-        return true;
-    struct diagnostics wrong = {0};
-    struct scenario *now = scenario_of_seed(s->plan->scenarios[plan_variant(s->plan, index)],
-                                            plan_seed(s->plan, index), &wrong);
-    const char *inputs = now == NULL ? NULL : inputs_text(&s->arena, now);
-    if (inputs == NULL)
-        (void) failure_set(&s->failure, "a file of samples changed");
-    else if (strcmp(inputs, row->inputs) != 0)
-        (void) failure_set_user(&s->failure,
-                                "%s: run %" PRId64 " used the files %s, but now they are %s; "
-                                "--resume needs the same samples and plug-ins; nothing was "
-                                "written (give --db another file)",
-                                s->db, row->run, row->inputs, inputs);
-    scenario_free(now);
-    diagnostics_clear(&wrong);
-    return !s->failure.set;
+    const char *changed;
+    return changed_input_of(d, &s->scope, &s->arena, &changed, &s->failure)
+           && (changed == NULL
+               || failure_set_user(&s->failure,
+                                   "%s: `%s` has changed since its runs; --resume needs the same "
+                                   "samples and plug-ins; " SUGGESTION,
+                                   s->db, changed));
 }
 
 /* Most limits are numbers, and need no metrics. */
@@ -370,12 +358,7 @@ bool sweep_recall(struct sweep *s)
     choose_part(s, &plan);
     good = good && recall_runs(s, d, &plan) && check_variant_count(s, &plan)
            && check_earlier_count(s);
-
-    struct stored_inputs input;
-    struct selection inputs = select_inputs(d, &input, &s->failure);
-    while (good && selection_next(&inputs))
-        good = recall_inputs(s, &input);
-    good = selection_close(&inputs) && good && recall_outcomes(s, d);
+    good = good && check_inputs(s, d) && recall_outcomes(s, d);
     database_close(d);
     return good;
 }

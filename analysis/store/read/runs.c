@@ -1,5 +1,7 @@
 #include "analysis/store/read/runs.h"
 
+#include "analysis/store/inputs.h"
+
 struct selection select_runs(struct database *d, struct listed_run *row, struct failure *failure)
 {
     selected_columns columns = {INTO(&row->id, "id"),
@@ -57,9 +59,6 @@ struct selection select_settings_in(struct database *d, const char *parameters,
 }
 
 /* A JSON object as a line "key=value" for each key. */
-#define LINES(json, value)                                                                         \
-    "(SELECT group_concat(key || '=' || value, char(10)) FROM (SELECT key, " value                 \
-    " AS value FROM json_each(" json ") ORDER BY key, id))"
 /* A run may have no row in `origin`. */
 #define ORIGIN(column) "(SELECT " column " FROM origin WHERE run_id = run.id)"
 
@@ -74,7 +73,7 @@ struct selection select_contents(struct database *d, int64_t run, struct run_con
            INTO(&row->seed, "seed"),
            INTO(&row->knows_drawn_keys, "drawn IS NOT NULL"),
            INTO(&row->version, "version || ifnull('+' || nullif(" ORIGIN("build") ", ''), '')"),
-           INTO(&row->inputs, LINES(ORIGIN("inputs"), "substr(value, 1, 8)"))};
+           INTO(&row->inputs, INPUTS_LINES_SQL(ORIGIN("inputs")))};
     return selection_open(d, columns, run, failure, "run WHERE id = ?1");
 }
 
@@ -103,14 +102,6 @@ struct selection select_description(struct database *d, int64_t run, struct run_
         INTO(&row->version, "version"), INTO(&row->nodes, "nodes"),
         INTO(&row->duration, "duration_ns / 1e9")};
     return selection_open(d, columns, run, failure, "run WHERE id = ?1");
-}
-
-struct selection select_inputs(struct database *d, struct stored_inputs *row,
-                               struct failure *failure)
-{
-    selected_columns columns = {INTO(&row->run, "min(id)"), INTO(&row->inputs, "inputs")};
-    return selection_open(d, columns, ALL_RUNS, failure,
-                          "run JOIN origin ON run_id = id GROUP BY variant, inputs");
 }
 
 struct selection select_changed_settings(struct database *d, int64_t run, const char *now,

@@ -70,14 +70,6 @@ struct run_description {
 struct selection select_description(struct database *d, int64_t run, struct run_description *row,
                                     struct failure *failure);
 
-struct stored_inputs {
-    int64_t run;
-    const char *inputs; /* as inputs_text() wrote them */
-};
-/* The first run for each set of files that the runs of a variant used. */
-struct selection select_inputs(struct database *d, struct stored_inputs *row,
-                               struct failure *failure);
-
 /* One row: "a was 1 and is now 2, …", or "". `now` is a result of settings_text(). */
 struct selection select_changed_settings(struct database *d, int64_t run, const char *now,
                                          const char **changes, struct failure *failure);
