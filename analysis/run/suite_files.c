@@ -10,7 +10,9 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/claims.h"
+#include "analysis/base/distinct.h"
 #include "analysis/base/file_names.h"
+#include "analysis/base/interrupt.h"
 #include "analysis/base/memory.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/bases.h"
@@ -183,15 +185,21 @@ static bool may_be_scenario(const char *path)
 }
 
 /* A folder gives only its configurations, and the tests can lie among them. */
-static bool is_part_of(const struct base *base, const char *path)
+static bool is_part_of(const struct base *base, const char *path, const char *identity)
 {
-    return bases_cover(base->identity, path)
+    return bases_cover_identity(base->identity, identity)
            && !(file_name_is_folder(base->identity) && may_be_scenario(path));
 }
 
+struct marking {
+    const char **identities; /* by file */
+    bool *is_base;           /* by file */
+    struct distinct seen;    /* the bases whose files are marked */
+};
+
 /* Marks the other files that are bases of the one with this index. */
 static void mark_bases(const struct load_request *load, const struct suite_files *files,
-                       size_t index, bool *is_base)
+                       size_t index, struct marking *m)
 {
     struct loaded loaded;
     struct diagnostics wrong = {0};
@@ -199,9 +207,12 @@ static void mark_bases(const struct load_request *load, const struct suite_files
                                           ? load_with_bases(load, &loaded, NULL, 0, &wrong)
                                           : NULL;
     const struct bases bases = document != NULL ? document_bases(document) : (struct bases){0};
-    for (uint32_t k = 0; k < bases.count; k++)
+    for (const struct base *b = bases.all; b != NULL && b < bases.all + bases.count; b++) {
+        if (distinct_entry(&m->seen, b->identity, strlen(b->identity))->value++ > 0)
+            continue;
         for (size_t i = 0; i < files->count; i++)
-            is_base[i] = is_base[i] || (i != index && is_part_of(&bases.all[k], files->paths[i]));
+            m->is_base[i] |= i != index && is_part_of(b, files->paths[i], m->identities[i]);
+    }
     diagnostics_clear(&wrong);
     load_free(&loaded);
 }
@@ -235,14 +246,18 @@ size_t suite_drop_bases(struct arena *arena, const struct load_request *load,
                         struct suite_files *files)
 {
     const size_t count = files->count;
-    bool *is_base = arena_array(arena, count, sizeof *is_base);
     if (count < 2)
         return 0;
+    struct marking m = {(const char **) arena_array(arena, count, sizeof *m.identities),
+                        .is_base = arena_array(arena, count, sizeof *m.is_base)};
     for (size_t i = 0; i < count; i++)
-        mark_bases(load, files, i, is_base);
+        m.identities[i] = bases_identity_of(arena, files->paths[i]);
+    for (size_t i = 0; i < count && !interrupt_came(); i++)
+        mark_bases(load, files, i, &m);
+    distinct_free(&m.seen);
     files->count = 0;
     for (size_t i = 0; i < count; i++)
-        if (!is_base[i] || is_test(load, files->paths[i]))
+        if (!m.is_base[i] || is_test(load, files->paths[i]))
             files->paths[files->count++] = files->paths[i];
     return count - files->count;
 }

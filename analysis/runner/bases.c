@@ -57,6 +57,16 @@ bool bases_cover(const char *identity, const char *path)
     return false;
 }
 
+const char *bases_identity_of(struct arena *arena, const char *path)
+{
+    return real_path(arena, path);
+}
+
+bool bases_cover_identity(const char *identity, const char *other)
+{
+    return other != NULL && lies_in(identity, other);
+}
+
 void bases_add_working_folder(const char *folder)
 {
     if (realpath(folder, other_working_folder) == NULL)

@@ -21,6 +21,9 @@ bool bases_allow(struct reader *r, const struct base *base, const char *path);
 const char *bases_folder_of(struct arena *arena, const char *file);
 /* Whether the path, which may have links, is this base or lies in its folder. */
 bool bases_cover(const char *identity, const char *path);
+/* The same in two steps, for a path that is compared with many bases. NULL: it has no file. */
+const char *bases_identity_of(struct arena *arena, const char *path);
+bool bases_cover_identity(const char *identity, const char *other);
 /* Takes the text of those bases out of the diagnostics that may be no scenarios. */
 void bases_hide(struct bases bases, struct diagnostics *wrong);
 

@@ -6,9 +6,11 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/file_names.h"
+#include "analysis/base/interrupt.h"
 #include "analysis/run/suite_files.h"
 #include "analysis/runner/bases.h"
 #include "analysis/search/against/partners.h"
+#include "analysis/search/against/renames.h"
 #include "scenarios/language/read/input_supply.h"
 
 static const char *file_name_of(const char *path)
@@ -58,6 +60,7 @@ static bool list_tests(struct arena *arena, const struct load_request *load, con
 struct search {
     struct arena *arena;
     struct earlier_suite *suite;
+    struct git git;
     const char *new, *folder; /* as the user names it; and that, or the folder of that file */
     const char *root;         /* the old file or folder */
     struct partner_files sides[SIDE_COUNT];
@@ -127,12 +130,16 @@ static void add_deleted(struct search *s)
         old->all[i].is_outsider = s->old_test_count > 0;
 }
 
-/* Returns whether any test has an old version. */
+/* Returns whether any test has an old version. It can set s->git.failure. */
 static bool match(struct search *s)
 {
     struct earlier_suite *suite = s->suite;
     bool has_any = false;
     partners_match(s->sides[SIDE_OLD], s->sides[SIDE_NEW]);
+    if (interrupt_came())
+        return failure_set(s->git.failure, "interrupted");
+    if (!renames_match(&s->git, s->sides[SIDE_OLD], s->sides[SIDE_NEW]))
+        return false;
     for (size_t i = 0; i < suite->count; i++) {
         struct test_versions *t = &suite->tests[i];
         const struct partner_file *old = s->sides[SIDE_NEW].all[i].partner;
@@ -181,7 +188,7 @@ static bool search_folder(struct search *s, const char *against, struct failure 
     for (const struct test_versions *t = suite->tests; t < suite->tests + suite->count; t++)
         if (t->files[SIDE_OLD] != NULL)
             earlier_allow_bases(s->arena, t->files[SIDE_NEW], t->files[SIDE_OLD]);
-    return true;
+    return !failure->set;
 }
 
 /* The revision may have no test in that folder yet. */
@@ -193,16 +200,15 @@ static void add_tests_of_revision(struct search *s, struct failure *failure)
     failure_clear(&own);
 }
 
-static bool search_revision(struct search *s, struct git git, const char *against,
-                            struct failure *failure)
+static bool search_revision(struct search *s, const char *against, struct failure *failure)
 {
     struct old_files *files = &s->suite->files;
-    if (!revision_find(&git, s->folder, against, &files->revision))
+    if (!revision_find(&s->git, s->folder, against, &files->revision))
         return false;
     s->suite->is_first_commit = files->revision.commit == NULL;
     if (s->suite->is_first_commit)
         return true;
-    if (!copy_open(&files->copy, git, &files->revision))
+    if (!copy_open(&files->copy, s->git, &files->revision))
         return false;
     s->root = without_last_slashes(
         s->arena, arena_format(s->arena, "%s/%s", files->copy.top, files->revision.folder));
@@ -216,7 +222,7 @@ static bool search_revision(struct search *s, struct git git, const char *agains
     /* Such a test would be new in every commit. */
     for (struct test_versions *t = s->suite->tests; t < s->suite->tests + s->suite->count; t++) {
         const bool has_old = t->files[SIDE_OLD] != NULL && partners_can_read(t->files[SIDE_OLD]);
-        if (!has_old && revision_ignores(&git, t->files[SIDE_NEW]))
+        if (!has_old && !interrupt_came() && revision_ignores(&s->git, t->files[SIDE_NEW]))
             t->missing = "git ignores this test; commit it";
     }
     return !failure->set;
@@ -246,10 +252,10 @@ bool earlier_find(struct arena *arena, const struct load_request *load, const ch
     s.folder = file_name_is_folder(s.new)
                    ? s.new
                    : arena_format(arena, "%s.", bases_folder_of(arena, s.new));
-    const struct git git = {&suite->files.arena, scratch, .failure = failure};
+    s.git = (struct git){&suite->files.arena, scratch, .failure = failure};
     if (access(against, F_OK) != 0)
-        return search_revision(&s, git, against, failure);
-    if (is_revision(git, s.folder, against))
+        return search_revision(&s, against, failure);
+    if (is_revision(s.git, s.folder, against))
         return failure_set_user(failure,
                                 "`%s` is both a path and a git revision; write `./%s` for the "
                                 "path, or `%s^0` for the revision",

@@ -9,6 +9,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
+#include "analysis/base/interrupt.h"
 #include "analysis/base/leftovers.h"
 #include "analysis/base/memory.h"
 #include "scenarios/language/text/ascii.h"
@@ -123,6 +124,8 @@ bool git_call(struct git *g, const char *folder, const char *const *arguments)
     g->output_size = 0;
     const int error
         = run_to_files(g, command_of(g->arena, folder, arguments), output, errors, &status);
+    if (interrupt_came()) /* Ctrl-C has ended git, too */
+        return failure_set(g->failure, "interrupted");
     if (error != 0)
         return failure_set(g->failure, "--against needs `git` for a revision: %s",
                            strerror(memory_check_error(error)));

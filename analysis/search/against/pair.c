@@ -144,13 +144,6 @@ static enum exit_status extend(struct sweep *s, uint64_t seeds)
     return status_after(s, series_extend(&s->series, seeds));
 }
 
-static enum exit_status run_alone(struct sweep *s)
-{
-    if (!s->request->is_sequential)
-        return extend(s, s->plan->seed_count);
-    return status_after(s, sweep_run_sequence(s));
-}
-
 /* A failure ends the comparison of the metrics. The objectives of a variant get runs until they are
  * decided, or until that variant fails a check, as in a sweep. */
 static enum sequence_need need_of(struct pair *p, uint64_t seeds)
@@ -240,22 +233,24 @@ static void print_notes_of_bases(const struct plan *plan)
     arena_free(&arena);
 }
 
-enum exit_status pair_run(struct pair *p)
+void pair_warn(struct pair *p)
 {
     struct pair_side *new = &p->sides[SIDE_NEW];
-    const bool has_old = p->sides[SIDE_OLD].has_plan;
-    enum exit_status status = EXIT_WELL;
     warnings_report(&new->request.plan.load, &new->loaded, new->plan.scenarios,
                     new->plan.variant_count, (struct warnings_options){0});
     print_notes_of_bases(&new->plan);
     p->request.is_warned = load_is_warned(&new->request.plan.load);
-    for (unsigned i = has_old ? SIDE_OLD : SIDE_NEW; status == EXIT_WELL && i < SIDE_COUNT; i++) {
-        p->sides[i].request.pool.watches_safety = has_old;
+}
+
+enum exit_status pair_run(struct pair *p)
+{
+    enum exit_status status = EXIT_WELL;
+    pair_warn(p);
+    for (unsigned i = SIDE_OLD; status == EXIT_WELL && i < SIDE_COUNT; i++) {
+        p->sides[i].request.pool.watches_safety = true;
         status = begin(&p->sides[i]);
     }
-    if (status == EXIT_WELL)
-        status = has_old ? run_both(p) : run_alone(&new->sweep);
-    return status;
+    return status == EXIT_WELL ? run_both(p) : status;
 }
 
 static enum exit_status compare_pair(struct pair *p, const struct against_outputs *to)

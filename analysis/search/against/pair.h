@@ -47,10 +47,11 @@ const char *pair_make_folder(struct arena *arena, struct failure *failure);
 /* The databases go into the empty folder. */
 void pair_open(struct pair *p, const struct sweep_request *sweep,
                const struct regression_request *request, const char *folder);
-/* The errors of these two functions go to standard error. If only the new side is loaded, it runs
- * as in a sweep. */
+/* The errors of these two functions go to standard error. The runs need both sides. */
 enum exit_status pair_load(struct pair *p, enum regression_side side);
 enum exit_status pair_run(struct pair *p);
+/* Prints the warnings of the new side. pair_run() does that itself. */
+void pair_warn(struct pair *p);
 void pair_close(struct pair *p);
 
 #endif

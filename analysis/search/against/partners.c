@@ -5,17 +5,17 @@
 #include <sys/stat.h>
 
 #include "analysis/base/array.h"
-#include "analysis/runner/bases.h"
+#include "analysis/base/interrupt.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/not_scenario.h"
 #include "analysis/search/against/fault_keys.h"
 #include "analysis/variants/conditions.h"
 #include "scenarios/language/read/variants.h"
+#include "scenarios/language/text/yaml.h"
 
 /* Sums of setting_hash(); 0 if there is no such key. */
 struct digests {
-    uint64_t all, faults, hiccups;
-    uint64_t fault_keys; /* without their values */
+    uint64_t all, faults;
 };
 
 struct hashes {
@@ -27,28 +27,23 @@ struct hashes {
 /* What is compared of a file. */
 struct profile {
     struct partner_file *file;
-    bool is_scenario;
     struct digests own;   /* also known if a base cannot be read */
     struct digests whole; /* with its bases */
-    struct bases bases;   /* only their `identity` */
     struct hashes settings;
 };
 
 /* From the weakest to the strongest. */
 enum likeness {
     LIKE_NOTHING,
-    LIKE_NO_FAULTS, /* neither has any, and the hiccups are equal */
-    LIKE_FAULT_KINDS, /* their times or targets differ */
     LIKE_FILE_NAME,
     LIKE_FAULTS,
     LIKE_PATH,
-    LIKE_CONTENT, /* the same faults, and the same other keys in the file itself */
+    LIKE_CONTENT, /* the same faults or none, and the same other settings in the file itself */
     LIKE_FAULTS_AND_PATH
 };
 
 struct match {
     const struct profile *old, *new;
-    enum likeness likeness;
     size_t shared_names; /* at the end of their paths */
     size_t distance;     /* the settings that only one of them has */
 };
@@ -68,12 +63,8 @@ static void add_to_digests(void *context, const char *key, const char *value)
     /* A test that has moved reaches its bases by another path. */
     const char *file_name = key_lies_in(key, "extends") ? strrchr(value, '/') : NULL;
     digests->all += setting_hash(key, file_name != NULL ? file_name + 1 : value);
-    if (fault != NULL && fault->injects) {
+    if (fault != NULL && fault->injects)
         digests->faults += setting_hash(key, value);
-        digests->fault_keys += setting_hash(key, "");
-    }
-    if (key_lies_in(key, "hiccups"))
-        digests->hiccups += setting_hash(key, value);
 }
 
 static void add_setting(void *context, const char *key, const char *value)
@@ -94,30 +85,21 @@ static void visit_all(const struct yaml *tree, setting_visitor *visitor, void *c
     }
 }
 
-static void read_document(struct arena *arena, struct profile *p, const struct document *document)
-{
-    settings_visit(document_tree(document), add_to_digests, &p->whole);
-    visit_all(document_tree(document), add_setting, &p->settings);
-    const struct bases bases = document_bases(document);
-    for (uint32_t i = 0; i < bases.count; i++) {
-        const struct base base = {.identity = arena_format(arena, "%s", bases.all[i].identity)};
-        ARRAY_APPEND(arena, p->bases.all, p->bases.count, base);
-    }
-}
-
 static struct profile profile_of(struct arena *arena, struct partner_file *file)
 {
     struct profile p = {file, .settings.arena = arena};
     struct diagnostics wrong = {0};
     struct loaded loaded = {0};
-    p.is_scenario = partners_can_read(file->path)
-                    && load_document_into(file->path, &loaded, &wrong) == EXIT_WELL
-                    && not_scenario_seems_scenario(&loaded.source);
-    if (p.is_scenario) {
+    file->is_scenario = !interrupt_came() && partners_can_read(file->path)
+                        && load_document_into(file->path, &loaded, &wrong) == EXIT_WELL
+                        && not_scenario_seems_scenario(&loaded.source);
+    if (file->is_scenario) {
         const struct document *whole
             = load_with_bases(&(struct load_request){0}, &loaded, NULL, 0, &wrong);
         settings_visit(document_tree(loaded.document), add_to_digests, &p.own);
-        read_document(arena, &p, whole != NULL ? whole : loaded.document);
+        const struct yaml *tree = document_tree(whole != NULL ? whole : loaded.document);
+        settings_visit(tree, add_to_digests, &p.whole);
+        visit_all(tree, add_setting, &p.settings);
     }
     diagnostics_clear(&wrong);
     load_free(&loaded);
@@ -168,40 +150,23 @@ static bool have_same_faults(struct digests old, struct digests new)
 static enum likeness likeness_of(const struct profile *old, const struct profile *new)
 {
     const bool has_path = old->file->name != NULL && strcmp(old->file->name, new->file->name) == 0;
+    const bool are_scenarios = old->file->is_scenario && new->file->is_scenario;
+    const bool lack_faults = are_scenarios && old->whole.faults == 0 && new->whole.faults == 0;
     const bool has_same_faults
         = have_same_faults(old->own, new->own) || have_same_faults(old->whole, new->whole);
     if (has_path)
-        return has_same_faults ? LIKE_FAULTS_AND_PATH : LIKE_PATH;
-    const bool has_same_content = old->own.all == new->own.all;
+        return has_same_faults || lack_faults ? LIKE_FAULTS_AND_PATH : LIKE_PATH;
+    if (old->own.all == new->own.all && (has_same_faults || lack_faults))
+        return LIKE_CONTENT;
     const bool has_file_name = count_shared_names(old->file->path, new->file->path) > 0;
-    if (old->file->is_outsider && !has_same_content && !has_file_name)
-        return LIKE_NOTHING;
-    if (has_same_faults)
-        return has_same_content ? LIKE_CONTENT : LIKE_FAULTS;
-    if (!old->is_scenario || !new->is_scenario)
-        return LIKE_NOTHING;
-    if (has_file_name)
-        return LIKE_FILE_NAME;
-    const bool has_faults = old->whole.faults != 0 || new->whole.faults != 0;
-    if (has_faults)
-        return old->whole.fault_keys == new->whole.fault_keys ? LIKE_FAULT_KINDS : LIKE_NOTHING;
-    return old->whole.hiccups == new->whole.hiccups ? LIKE_NO_FAULTS : LIKE_NOTHING;
-}
-
-static bool is_base(const struct profile *p, const struct profile *all, size_t count)
-{
-    for (const struct profile *other = all; other < all + count; other++)
-        for (uint32_t i = 0; i < other->bases.count; i++)
-            if (bases_cover(other->bases.all[i].identity, p->file->path))
-                return true;
-    return false;
+    if (has_same_faults && (has_file_name || !old->file->is_outsider))
+        return LIKE_FAULTS;
+    return are_scenarios && has_file_name ? LIKE_FILE_NAME : LIKE_NOTHING;
 }
 
 static int best_first(const void *left, const void *right)
 {
     const struct match *a = left, *b = right;
-    if (a->likeness != b->likeness)
-        return a->likeness > b->likeness ? -1 : 1;
     if (a->shared_names != b->shared_names)
         return a->shared_names > b->shared_names ? -1 : 1;
     if (a->distance != b->distance)
@@ -220,35 +185,39 @@ static void join(struct partner_file *old, struct partner_file *new, enum likene
     }
 }
 
-void partners_match(struct partner_files old, struct partner_files new)
+struct profiles {
+    const struct profile *all;
+    size_t count;
+};
+
+static void join_alike(struct profiles old, struct profiles new, enum likeness likeness)
 {
-    struct arena arena = {0};
     struct match *matches = NULL;
     size_t count = 0;
-    const struct profile *before = profiles_of(&arena, old), *now = profiles_of(&arena, new);
-    /* Most tests keep their path and faults, and need no place in the list. */
-    for (const struct profile *o = before; o < before + old.count; o++)
-        for (const struct profile *n = now; n < now + new.count; n++)
-            if (likeness_of(o, n) == LIKE_FAULTS_AND_PATH)
-                join(o->file, n->file, LIKE_FAULTS_AND_PATH);
-    for (const struct profile *o = before; o < before + old.count; o++)
-        for (const struct profile *n = now; o->file->partner == NULL && n < now + new.count; n++) {
-            const enum likeness likeness
-                = n->file->partner == NULL ? likeness_of(o, n) : LIKE_NOTHING;
-            /* A base resembles its tests, but is no earlier version of them. */
-            if (likeness == LIKE_NOTHING
-                || (likeness <= LIKE_FAULT_KINDS && is_base(o, before, old.count)))
+    for (const struct profile *n = new.all; n < new.all + new.count && !interrupt_came(); n++)
+        for (const struct profile *o = old.all; n->file->partner == NULL && o < old.all + old.count;
+             o++) {
+            const bool is_taken = o->file->partner != NULL && likeness != LIKE_PATH;
+            if (is_taken || likeness_of(o, n) != likeness)
                 continue;
             const size_t shared_names = count_shared_names(o->file->path, n->file->path);
             const size_t distance = distance_of(o->settings, n->settings);
-            ARRAY_APPEND(NULL, matches, count,
-                         (struct match){o, n, likeness, shared_names, distance});
+            ARRAY_APPEND(NULL, matches, count, (struct match){o, n, shared_names, distance});
         }
     if (count > 0)
         qsort(matches, count, sizeof *matches, best_first);
     for (size_t i = 0; i < count; i++)
-        join(matches[i].old->file, matches[i].new->file, matches[i].likeness);
+        join(matches[i].old->file, matches[i].new->file, likeness);
     free(matches);
+}
+
+void partners_match(struct partner_files old, struct partner_files new)
+{
+    struct arena arena = {0};
+    const struct profiles before = {profiles_of(&arena, old), old.count};
+    const struct profiles now = {profiles_of(&arena, new), new.count};
+    for (enum likeness likeness = LIKE_FAULTS_AND_PATH; likeness != LIKE_NOTHING; likeness--)
+        join_alike(before, now, likeness);
     arena_free(&arena);
 }
 

@@ -1,6 +1,6 @@
 /* Decides which old file is the earlier version of which test. It is the file with the same
- * content or path; otherwise one with the same faults, file name, or kinds of faults. The variants
- * of two such files are matched by their names, and otherwise by their settings. */
+ * content or path; otherwise one with the same faults or file name. renames.h finds the rest. The
+ * variants of two such files are matched by their names, and otherwise by their settings. */
 #ifndef CONCLAVE_SEARCH_AGAINST_PARTNERS_H
 #define CONCLAVE_SEARCH_AGAINST_PARTNERS_H
 
@@ -11,7 +11,8 @@ struct partner_file {
     const char *path;
     const char *name; /* its path from the suite's folder; NULL for an old file from elsewhere */
     bool is_outsider; /* it was no test of the old suite, so only its content or file name counts */
-    struct partner_file *partner; /* the result; or NULL */
+    bool is_scenario; /* this and the next member are the result */
+    struct partner_file *partner; /* or NULL */
 };
 
 struct partner_files {

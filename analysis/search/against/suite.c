@@ -8,6 +8,7 @@
 #include "analysis/base/leftovers.h"
 #include "analysis/base/shell.h"
 #include "analysis/base/text.h"
+#include "analysis/run/seeds.h"
 #include "analysis/search/against/old_version.h"
 #include "analysis/search/against/outcomes.h"
 #include "analysis/search/against/pair.h"
@@ -156,19 +157,53 @@ static bool judge_both(struct trial *t, struct failure *failure)
     return true;
 }
 
-static bool judge_new(struct trial *t, struct failure *failure)
+/* The rows of the result need only the names and sizes of the groups. */
+static struct run_groups groups_of_series(const struct series *series, struct arena *arena)
 {
-    const struct check_rules rules = {.is_warned = t->pair.request.is_warned};
-    struct run_groups groups = {0};
+    const struct plan *plan = series->plan;
+    struct run_group *all = arena_array(arena, plan->variant_count, sizeof *all);
+    for (unsigned v = 0; v < plan->variant_count; v++)
+        all[v] = (struct run_group){plan->names[v], .runs = series->ledgers[v].runs,
+                                    .texts = {[GROUP_SCENARIO] = plan->scenarios[v]->title,
+                                              [GROUP_VARIANT] = plan->names[v]}};
+    return (struct run_groups){.groups = all, .count = plan->variant_count};
+}
+
+static void judge_new(struct trial *t, const struct series *series)
+{
+    const struct run_groups groups = groups_of_series(series, &t->arena);
     struct junit cases = {.arena = &t->arena};
-    struct database *d = database_open(t->pair.request.paths[SIDE_NEW], failure);
-    const bool good = d != NULL && groups_read(d, NULL, &groups, failure)
-                      && test_cases_read(d, &groups, rules, &cases, failure);
+    for (uint32_t v = 0; v < groups.count; v++) {
+        const struct case_texts texts
+            = {test_cases_class(&groups.groups[v]),
+               .caveats = excused_words(&t->arena, &series->sums[v].summary.excused)};
+        test_cases_add(&cases, &series->checks, v, &texts);
+    }
+    if (series->checks.rules.is_warned)
+        test_cases_add_warnings(&cases, series->plan->scenarios[0]->title, NULL);
+    conclude(t, &groups, NULL, &cases);
+}
+
+/* With the code of `run`, and without a database, which costs more than a short test. */
+static bool run_new(struct trial *t, struct failure *failure)
+{
+    struct pair_side *new = &t->pair.sides[SIDE_NEW];
+    const struct pool_options *pool = &new->request.pool;
+    const struct run_request request = {new->request.plan.load,
+                                        pool->events_max,
+                                        pool->memory_max,
+                                        pool->jobs,
+                                        .seed_count = new->plan.seed_count,
+                                        .is_sequential = new->request.is_sequential};
+    struct series series = {&t->arena, .failure = failure};
+    seeds_open(&series, &request, &new->plan);
+    for (unsigned v = 0; v < new->plan.variant_count; v++)
+        series.sums[v].first_seed = new->plan.seed_first;
+    const bool good = seeds_run(&series, &request) == POOL_DONE;
     if (good)
-        conclude(t, &groups, NULL, &cases);
-    groups_free(&groups);
-    database_close(d);
-    return good;
+        judge_new(t, &series);
+    series_close(&series);
+    return good || (!failure->set && run_failed(failure));
 }
 
 /* ---- All tests ------------------------------------------------------------------------------- */
@@ -198,10 +233,13 @@ static enum exit_status try_test(struct trial *t)
         return status;
     if (t->pair.sides[SIDE_NEW].request.leaves_seeds_open)
         take_runs(t);
-    status = pair_run(&t->pair);
+    if (is_compared)
+        status = pair_run(&t->pair);
+    else
+        pair_warn(&t->pair);
     if (status != EXIT_WELL)
         return status;
-    const bool good = is_compared ? judge_both(t, t->failure) : judge_new(t, t->failure);
+    const bool good = is_compared ? judge_both(t, t->failure) : run_new(t, t->failure);
     return good ? EXIT_WELL : cli_fail_with(t->failure);
 }
 

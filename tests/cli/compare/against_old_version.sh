@@ -57,6 +57,24 @@ fresh && commit && git mv tests checks && git mv checks/crash.yaml checks/leader
 echo 'raft: {election_timeout: 600ms..1200ms}' >>checks/leader.yaml
 judged 1 worse/compared checks --against HEAD
 
+# Git finds a renamed test whose fault has gained a key, also after a plain `mv`, and in a folder.
+fresh && printf '%s\n' 'extends: ../base.yaml' faults: '  - at: 1s..1500ms' '    crash: leader' 'expect: [split_brain == 0]' >tests/crash.yaml
+commit && rm -rf ../before && cp -r . ../before
+mv tests/crash.yaml tests/leader.yaml && sed -i 's/^    crash/    for: 2s\n&/' tests/leader.yaml && slow
+judged 1 worse/compared tests --against HEAD && is 'files[0].renamed_from' crash.yaml && is removed '[]'
+judged 1 worse/compared tests --against ../before/tests
+commit && judged 1 worse/compared tests --against HEAD^
+# A move with an edited goal needs no git, with or without faults.
+fresh && printf '%s\n' 'extends: ../base.yaml' 'expect: [elections == 0]' >tests/idle.yaml && commit
+mv tests/crash.yaml tests/a.yaml && mv tests/idle.yaml tests/b.yaml
+sed -i 's/^expect.*/expect: [safety_violations == 0, leader_overlaps == 0, startup_time < 1m]/' tests/?.yaml && slow
+judged 1 'worse/compared passed/compared' tests --against HEAD && is 'files[1].renamed_from' idle.yaml
+# An unrelated test is new, although its fault has the same keys, or neither has any.
+fresh && printf '%s\n' 'extends: ../base.yaml' 'expect: [elections == 0]' >tests/idle.yaml && commit && rm tests/*
+printf '%s\n' 'algorithm: lease' 'cluster: {nodes: 2}' 'duration: 60s' 'expect: [leader_overlaps == 0]' | tee tests/calm.yaml >tests/lease.yaml
+echo 'faults: [{at: 20s..25s, crash: leader}]' >>tests/lease.yaml
+judged 0 'passed/missing passed/missing' tests --against HEAD && is removed '["crash.yaml","idle.yaml"]'
+
 # ---- A harder test is no regression ----
 fresh && sed -i 's/crash: leader/for: 50ms, pause: leader/' tests/crash.yaml && commit && sed -i s/50ms,/100ms,/ tests/crash.yaml
 judged 0 passed/other_faults tests --against HEAD
