@@ -32,8 +32,7 @@ static constexpr double ERROR_FACTOR = 2; /* an estimate can be off by this much
 
 bool rate_is_bound(const struct objective_bound *bound)
 {
-    return bound->per > 0
-           && metric_traits_of(&metric_infos[bound->metric]).subject == ABOUT_FALSE_FAILOVERS;
+    return objective_bound_is_estimated(bound);
 }
 
 struct rate_limit rate_limit_of_bound(const struct objective_bound *bound)

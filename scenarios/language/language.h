@@ -73,6 +73,7 @@ struct remark {
     const struct yaml *at;
     const char *text;
     const struct remark *next;
+    bool is_of_version; /* the system's file lacks that version, which no user can repair */
 };
 const struct remark *scenario_remarks(const struct scenario *scenario);
 

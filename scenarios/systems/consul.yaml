@@ -2,7 +2,7 @@
 system: consul
 title: Consul
 about: service discovery with a key-value store
-versions: ["1.19", "1.20", "1.22"]
+versions: ["1.19", "1.20", "1.22", "2.1"]
 algorithm: hashicorp_raft
 
 settings:

@@ -2,7 +2,7 @@
 system: kafka
 title: Kafka
 about: event streaming platform; its KRaft quorum elects the active controller
-versions: ["3.3", "3.7", "3.9", "4.0", "4.1", "4.2", "4.3"]
+versions: ["3.3", "3.7", "3.9", "4.0", "4.1", "4.2", "4.3", "4.4"]
 default_version: "4.1"
 instead: {zookeeper.session.timeout.ms: kafka_zookeeper}
 algorithm: kraft

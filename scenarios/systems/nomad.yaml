@@ -2,7 +2,7 @@
 system: nomad
 title: Nomad
 about: workload orchestrator for containers and other jobs
-versions: ["1.8", "1.9", "2.0"]
+versions: ["1.8", "1.9", "2.0", "2.1"]
 algorithm: hashicorp_raft
 
 settings:

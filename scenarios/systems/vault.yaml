@@ -2,7 +2,7 @@
 system: vault
 title: Vault
 about: secrets manager, here with integrated storage (Raft)
-versions: ["1.17", "1.18", "1.21", "2.0"]
+versions: ["1.17", "1.18", "1.21", "2.0", "2.2"]
 algorithm: hashicorp_raft
 
 settings:

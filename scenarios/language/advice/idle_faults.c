@@ -1,11 +1,34 @@
 /* Advice about faults that can do nothing, whatever happens in a run. What depends on the run, such
  * as a crash of the leader before the first election, is for sim/faults/schedule/misses.c. */
 #include "scenarios/language/advice/look.h"
+#include "scenarios/language/read/objectives.h"
 #include "scenarios/language/read/reader.h"
 #include "sim/faults/schedule/occurrences.h"
+#include "sim/faults/schedule/severity.h"
 #include "sim/steps/step.h"
 
 extern const struct fault_kind duplicate_fault;
+
+/* The estimate of false failovers has its own runs, in which a rare stall does occur. But it tests
+ * no other goal, and no failure. */
+static bool is_tested_by_estimate(const struct scenario *s, const struct fault_spec *f)
+{
+    const enum fault_nature nature = severity_nature(f);
+    const sim_ns shortest = f->has_for ? f->lasting.min : SIM_FOREVER;
+    const bool is_stall = nature != NATURE_ADJUSTMENT && !severity_is_failure(s, f, shortest);
+    if (!f->recurring || !is_stall || s->expectation_count > 0)
+        return false;
+    struct arena arena = {};
+    const struct objectives objectives = scenario_objectives(&arena, s);
+    bool has_only_rates = objectives.count > 0;
+    for (uint32_t i = 0; i < objectives.count; i++) {
+        const struct objective_term *root = objectives.all[i].root;
+        has_only_rates
+            &= root->kind == OBJECTIVE_BOUND && objective_bound_is_estimated(&root->bound);
+    }
+    arena_free(&arena);
+    return has_only_rates;
+}
 
 /* Each of these functions returns the reason why a fault does nothing, or NULL. */
 
@@ -16,6 +39,8 @@ static const char *idle_by_time(const struct scenario *s, const struct fault_spe
     const struct sim_range first = fault_first_time(f);
     if (!is_drawn && f->until > 0 && first.min >= f->until)
         return "never begins: `every` must be shorter than `until`";
+    if (!is_drawn && !f->has_first && first.min >= s->duration && is_tested_by_estimate(s, f))
+        return f->has_for && f->lasting.max == 0 ? "has no effect: `for` is 0s" : NULL;
     if (!is_drawn && first.min > s->duration)
         return "never begins: `every` is longer than `duration`";
     if (f->has_first && first.min == s->duration)

@@ -62,9 +62,17 @@ void look_at_effects(struct look *l)
     const char *variant = l->scenario->variant;
     for (const struct remark *remark = scenario_remarks(l->scenario); remark != NULL;
          remark = remark->next)
-        if (!is_guessed(l->scenario, remark->at))
+        if (!remark->is_of_version && !is_guessed(l->scenario, remark->at))
             tell(l, remark->at, "%s%s%.120s%s", remark->text,
                  *variant == '\0' ? "" : " in the variant `", variant, *variant == '\0' ? "" : "`");
+}
+
+void look_at_versions(struct look *l)
+{
+    for (const struct remark *remark = scenario_remarks(l->scenario); remark != NULL;
+         remark = remark->next)
+        if (remark->is_of_version)
+            tell(l, remark->at, "%s", remark->text);
 }
 
 void look_at_samples(struct look *l)

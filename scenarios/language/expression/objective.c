@@ -124,3 +124,9 @@ const struct objective_term *objective_parse(struct arena *arena, const struct y
     expression_free(e);
     return root;
 }
+
+bool objective_bound_is_estimated(const struct objective_bound *bound)
+{
+    return bound->per > 0
+           && metric_traits_of(&metric_infos[bound->metric]).subject == ABOUT_FALSE_FAILOVERS;
+}

@@ -23,6 +23,9 @@ struct objective_term {
 /* Whether the metric is a time that adds up during a run. Only such a one has an error budget. */
 bool metric_is_total_time(const struct metric_info *metric);
 
+/* Whether it limits the rate of false failovers, which an estimate with its own runs tests. */
+bool objective_bound_is_estimated(const struct objective_bound *bound);
+
 /* Parses a scalar into the arena. NULL: there is a diagnostic, or memory is out. */
 const struct objective_term *objective_parse(struct arena *arena, const struct yaml *text,
                                              struct diagnostics *diagnostics);

@@ -106,7 +106,7 @@ static void remark_on_others(const struct inheritance *h)
         h->heir->name, h->left, h->section);
     if (remark == NULL || text == NULL)
         return;
-    *remark = (struct remark){h->first_left, text, r->remarks};
+    *remark = (struct remark){h->first_left, text, .next = r->remarks};
     r->remarks = remark;
 }
 

@@ -183,7 +183,7 @@ bool remark_effects(struct translation *t)
             = (struct remark){s->given,
                               arena_format(t->reader->arena, "%s uses %s for `%s: %s`",
                                            t->system->name, text, s->given_name, s->given->text),
-                              t->reader->remarks};
+                              .next = t->reader->remarks};
         t->reader->remarks = remark;
     }
     return !t->reader->arena->failed;

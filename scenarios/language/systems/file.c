@@ -115,7 +115,7 @@ static bool choose_version(struct reader *r, const struct yaml *at, const char *
                              system->name);
     if (remark == NULL || text == NULL)
         return false;
-    *remark = (struct remark){at, text, r->remarks};
+    *remark = (struct remark){at, text, r->remarks, .is_of_version = true};
     r->remarks = remark;
     return true;
 }
