@@ -209,11 +209,22 @@ import:
     - equal: ["vrrp_instance.*.authentication.auth_pass"]
       length: 8
       among: ["vrrp_instance.*.virtual_ipaddress"]
-      unless: ["*version=3", "*.virtual_ipaddress=*:*", global_defs.vrrp_strict, "*.strict_mode", "!*.auth_type & vrrp_instance.*"]
+      unless: ["*version=3", "*.virtual_ipaddress=*:*", global_defs.vrrp_strict, "*.strict_mode", "!*.auth_type & vrrp_instance.*",
+        "*.auth_hmac.active_key"]
       kind: auth
     - equal: ["vrrp_instance.*.authentication.auth_type"]
       among: ["vrrp_instance.*.virtual_ipaddress"]
-      unless: ["*version=3", "*.virtual_ipaddress=*:*", global_defs.vrrp_strict, "*.strict_mode"]
+      unless: ["*version=3", "*.virtual_ipaddress=*:*", global_defs.vrrp_strict, "*.strict_mode", "*.auth_hmac.active_key"]
+      kind: auth
+    # A receiver verifies an advert with its own key of the sender's id. During a rotation, the members have several keys.
+    - equal: ["vrrp_instance.*.auth_hmac.signing_key"]
+      among: ["vrrp_instance.*.virtual_ipaddress"]
+      and_among: ["vrrp_instance.*.auth_hmac.active_key"]
+      say: the active key of `auth_hmac`
+      kind: auth
+    - equal: ["vrrp_instance.*.auth_hmac.active_key"]
+      among: ["vrrp_instance.*.virtual_ipaddress"]
+      unless: ["*.auth_hmac.other_keys"]
       kind: auth
     - {equal: ["vrrp_instance.*.virtual_router_id"], among: ["vrrp_instance.*.virtual_ipaddress"], kind: identity, if_new: true}
   left_out:

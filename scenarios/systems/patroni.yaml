@@ -3,7 +3,7 @@ system: patroni
 title: Patroni
 other_names: [postgres, postgresql]
 about: high availability for PostgreSQL, with a leader key in a store (DCS) such as etcd
-versions: ["3.0.2", "3.0.3", "3.2", "4.1"]
+versions: ["3.0.2", "3.0.3", "3.2", "4.1", "5.0"]
 algorithm: patroni
 terms: {follower: replica}
 
@@ -342,6 +342,8 @@ import:
     raft: {if: ["raft.self_addr", PATRONI_RAFT_SELF_ADDR], does: "the members form their own DCS, so a majority of them must be up"}
     synchronous_mode: {if: "*synchronous_mode=quorum", does: any replica can acknowledge a write}
     synchronous_node_count: {default: 1, does: a write waits for several replicas}
+    synchronous_cross_site: {default: any, does: the sites of the members decide which one can be the synchronous standby}
+    site: {if: [site, PATRONI_SITE], does: a failover prefers the members in the site of the last primary}
     maximum_lag_on_syncnode: {default: -1, does: another replica replaces a lagging synchronous standby}
     primary_race_backoff: {default: 0, does: replicas delay the leader race while they still receive WAL}
     primary_start_timeout: {default: 300, does: "if only PostgreSQL crashes, the failover is delayed by this time"}

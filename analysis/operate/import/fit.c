@@ -380,7 +380,9 @@ static bool are_peers(const struct fitting *f, const struct claim *a, const stru
     if (a->participant == NULL || b->participant == NULL)
         return a->participant == b->participant;
     const struct process *p = &a->participant->process, *q = &b->participant->process;
-    const struct yaml *among = part_of(f, "among");
+    const struct yaml *among = part_of(f, "among"), *also = part_of(f, "and_among");
+    if (also != NULL && !share(f->c, also, p, q))
+        return false;
     if ((among != NULL && !share(f->c, among, p, q))
         || (is_alone(f->c, a->participant) && is_alone(f->c, b->participant)))
         return false;

@@ -125,8 +125,33 @@ static void open_block(struct blocks *b, unsigned line)
     b->depth++;
 }
 
+/* Of the lines `key ID SECRET`, a member signs with the one that `active_key` names. The secret of
+ * `file:PATH` is unknown. */
+static void add_signing_key(struct blocks *b)
+{
+    struct arena *arena = b->text.input->arena;
+    const struct process *p = b->text.process;
+    const char *block = b->paths[b->depth], *keys = path_join(arena, block, "key.");
+    const struct item *active = process_item(p, path_join(arena, block, "active_key"));
+    if (active == NULL || !input_spend(&b->text, p->count))
+        return;
+    for (uint32_t i = 0, count = p->count; i < count; i++) {
+        const struct item *key = p->items[i];
+        if (!starts_with(key->path, keys))
+            continue;
+        if (strcmp(key->path + strlen(keys), active->value) != 0)
+            (void) items_add(&b->text, key->line, ITEM_SETTING,
+                             path_join(arena, block, "other_keys"), NULL, "true");
+        else if (!starts_with(key->value, "file:"))
+            (void) items_add(&b->text, key->line, ITEM_SETTING,
+                             path_join(arena, block, "signing_key"), "key", key->value);
+    }
+}
+
 static void close_block(struct blocks *b, unsigned line)
 {
+    if (path_matches("*.auth_hmac", b->paths[b->depth]))
+        add_signing_key(b);
     if (b->depth == 0)
         (void) refuse(&b->text, line, "remove it, or add the line that opens the block",
                       "this brace closes nothing");
@@ -187,6 +212,10 @@ static void add_words(struct blocks *b, const struct word_line *line)
                          NULL, "true");
     if (path_matches("vrrp_instance.*.track_script", section))
         track_script(b, line);
+    else if (path_matches("*.auth_hmac", section) && strcmp(word, "key") == 0 && line->count > 2)
+        (void) items_add(&b->text, line->number, ITEM_SETTING,
+                         path_join(arena, section, path_join(arena, word, line->words[1])), word,
+                         line->words[2]);
     else if (!is_letter(*word) || path_matches("*.unicast_peer", section)
              || path_matches("*.virtual_ipaddress", section))
         (void) items_add(&b->text, line->number, ITEM_SETTING, section, NULL, word);

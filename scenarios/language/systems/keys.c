@@ -66,6 +66,7 @@ static const struct system_key fit_keys[] = {
     {"unless", SHAPE_IF, "conditions under which the rule does not count for a member", NULL},
     {"among", SHAPE_TEXTS, "compares only members that have the same value at one of these paths",
      NULL},
+    {"and_among", SHAPE_TEXTS, "a second such list, which must hold, too", NULL},
     {"default", SHAPE_VALUES,
      "conditions, each with the value of a member that sets none. Without `whole_if`, such a "
      "value leads to a question instead of a reported misconfiguration",

@@ -22,6 +22,10 @@
 #define VRRP(id, address, pass)                                                                    \
     "vrrp_instance VI {\n virtual_router_id " id "\n authentication {\n auth_type PASS\n"          \
     " auth_pass " pass "\n }\n virtual_ipaddress {\n " address "\n }\n}\n"
+#define HMAC(keys, active)                                                                         \
+    "vrrp_instance VI {\n virtual_router_id 51\n auth_hmac {\n" keys " active_key " active         \
+    "\n }\n"                                                                                       \
+    " virtual_ipaddress {\n 10.0.0.9\n }\n}\n"
 #define MONGO(port, bind)                                                                          \
     "net:\n  port: " port "\n  bindIp: " bind "\nreplication:\n  replSetName: rs0\n"
 #define PATRONI(scope, name, user, pass)                                                           \
@@ -86,6 +90,10 @@ static const struct files broken[] = {
     {{CONSUL("a", "encrypt = \"SECRET1\""), CONSUL("b", "encrypt = \"SECRET2\"")}, "auth"},
     {{NOMAD("north", "2"), NOMAD("south", "2")}, "identity, " IF_NEW "`region`"},
     {{VRRP("51", "10.0.0.9", "SECRET1"), VRRP("51", "10.0.0.9", "SECRET2")}, "auth"},
+    {{HMAC("key 1 SECRET1\n", "1"), HMAC("key 1 SECRET2\n", "1")}, "auth"},
+    {{HMAC("key 1 SECRET1\nkey 2 SECRET\n", "1"), HMAC("key 1 SECRET2\nkey 2 SECRET\n", "1")},
+     "auth"},
+    {{HMAC("key 1 SECRET\n", "1"), HMAC("key 2 SECRET\n", "2")}, "auth"},
     {{VRRP("51", "10.0.0.9", "SECRET"), VRRP("52", "10.0.0.9", "SECRET")}, "identity"},
     {{MONGO("27017", "10.0.0.1,127.0.0.1"), MONGO("27017", "127.0.0.1")}, "address"},
     {{PATRONI("s", "a", "u", "SECRET1"), PATRONI("s", "b", "u", "SECRET2")}, "auth"},
@@ -178,6 +186,9 @@ static const struct files healthy[] = {
     {{NOMAD("north", "3"), NOMAD("south", "3")}, "one file of each region"},
     {{VRRP("51", "10.0.0.9", "12345678a"), VRRP("51", "10.0.0.9", "12345678b")},
      "letters that VRRP does not send"},
+    {{HMAC("key 1 one\n", "1"), HMAC("key 1 one\nkey 2 two\n", "1")}, "a new key"},
+    {{HMAC("key 1 one\nkey 2 two\n", "1"), HMAC("key 1 one\nkey 2 two\n", "2")}, "a rotation"},
+    {{HMAC("key 1 file:/etc/a.key\n", "1"), HMAC("key 1 file:/etc/b.key\n", "1")}, "keys in files"},
     {{VRRP("51", "10.0.0.9", "one"), VRRP("51", "10.0.7.9", "two")}, "two networks"},
     {{VRRP("51", "10.0.0.9", "one"), VRRP("51", "10.0.0.9", "****")}, "a hidden password"},
     {{MONGO("27017", "10.0.0.1"), MONGO("27018", "127.0.0.1")}, "two ports of one machine"},
