@@ -24,6 +24,8 @@
 #define PNG_MARK "\0\0\0\x11tEXtSoftware\0Conclave\x62\x60\xe4\xe9"
 #define PNG_MARK_READ "\x11tEXtSoftware Conclave" /* as read_text() gives it */
 #define PNG_MARK_AT 33
+/* The chunk behind it: 11811 pixels a metre in both directions, which are 300 dpi. */
+#define PNG_RESOLUTION "\0\0\0\x09pHYs\0\0\x2e\x23\0\0\x2e\x23\x01\x78\xa5\x3f\x76"
 /* A comment. It stands before the last keyword, where it moves no object. */
 #define PDF_MARK "% Written by Conclave\n"
 #define PDF_LAST_KEYWORD "startxref"
@@ -229,7 +231,8 @@ static bool write_with_mark(const char *bytes, size_t size, size_t at, const cha
 bool output_kind_write_picture(const char *bytes, size_t size, FILE *file)
 {
     if (is_png(bytes, size))
-        return write_with_mark(bytes, size, PNG_MARK_AT, PNG_MARK, sizeof PNG_MARK - 1, file);
+        return write_with_mark(bytes, size, PNG_MARK_AT, PNG_MARK PNG_RESOLUTION,
+                               sizeof(PNG_MARK PNG_RESOLUTION) - 1, file);
     const size_t at = place_of_pdf_mark(bytes, size);
     if (at > 0)
         return write_with_mark(bytes, size, at, PDF_MARK, strlen(PDF_MARK), file);

@@ -76,3 +76,4 @@ ends_with 0 timeline ring.yaml --set 'scenario="`touch bad` \" @x"' -o ring.png
 ends_with 0 timeline ring.yaml -o ring.pdf
 ends_with 0 plot ring.db --kind messages --overlay paper.csv -o messages.svg
 [ "$(head -c 4 ring.png | tail -c 3)$(head -c 4 ring.pdf)" = 'PNG%PDF' ] && [ ! -e bad ] || fail "no PNG and PDF"
+grep -qF 7048597300002e2300002e2301 <(od -An -tx1 -N 100 ring.png | tr -d ' \n') || fail "the PNG does not state its 300 dpi"
