@@ -75,6 +75,11 @@ commits 600ms..1200ms 9s '# a second commit'
 pushed "$fast" 1
 pushed $no_commit 1 # the first push of this branch
 
+# A merged-results pipeline must not count what the target has changed since the branch began.
+git checkout -qb words "$fast" && echo words >README && git add README && git -c user.name=test -c user.email=test@localhost commit -qm words
+git checkout -qb merged feature && git -c user.name=test -c user.email=test@localhost merge -q --no-edit words
+CI_MERGE_REQUEST_TARGET_BRANCH_SHA=$(git rev-parse feature) CI_MERGE_REQUEST_DIFF_BASE_SHA=$fast pushed_one 0
+
 git checkout -q main
 commits 150ms..300ms 9s '# a forced push replaces this commit'
 replaced=$(git rev-parse HEAD)
