@@ -13,6 +13,7 @@
 #include "analysis/runner/load_added.h"
 #include "analysis/runner/not_scenario.h"
 #include "analysis/runner/shipped.h"
+#include "scenarios/language/read/absent_store.h"
 
 #define SCENARIO_SIZE_MAX                                                                          \
     ((size_t) 16 << 20) /* above the language's own limit, so that the language reports it */
@@ -334,8 +335,12 @@ struct scenario *load_scenario_into(const struct load_request *request, const st
     struct override *all = gather(request, algorithm, more, more_count, &own, status);
     struct scenario *scenario = NULL;
     if (*status == EXIT_WELL) {
-        scenario
-            = document_scenario(document, variant, all, own + more_count, request->seed, wrong);
+        const unsigned count = own + more_count;
+        if (request->may_lack_store)
+            scenario
+                = document_make_scenario(document, variant, all, count, request->seed, true, wrong);
+        else
+            scenario = document_scenario(document, variant, all, count, request->seed, wrong);
         load_name_changes(option, more, more_count, wrong);
         bases_hide(document_bases(document), wrong);
         not_scenario_hide(&loaded->source, wrong);

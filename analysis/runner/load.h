@@ -17,6 +17,7 @@ struct load_request {
     const uint64_t *seed;                 /* NULL: the scenario's own */
     const uint64_t *run;                  /* a stored run, for load_stored_asked(); or NULL */
     unsigned *strict_warnings;            /* with --strict, warnings_report() adds to it; or NULL */
+    bool may_lack_store; /* it is compared with one that has a store; see absent_store.h */
 };
 
 /* Whether --strict has found a warning about the file, which gives the exit status 1. */

@@ -9,6 +9,7 @@
 #include "analysis/base/distinct.h"
 #include "analysis/base/phrase.h"
 #include "analysis/runner/each_fault.h"
+#include "scenarios/language/read/absent_store.h"
 #include "scenarios/language/read/variants.h"
 #include "scenarios/language/text/limits.h"
 #include "scenarios/language/text/units.h"
@@ -299,6 +300,55 @@ static enum exit_status add_variants(const struct plan_request *request,
     return status;
 }
 
+bool plan_has_store(const struct plan *plan)
+{
+    for (unsigned i = 0; i < plan->variant_count; i++)
+        if (plan->scenarios[i]->services > 0)
+            return true;
+    return false;
+}
+
+bool plan_needs_ignore_store(const struct plan *plan)
+{
+    for (unsigned i = 0; i < plan->variant_count; i++)
+        if (scenario_needs_ignore_store(plan->scenarios[i]))
+            return true;
+    return false;
+}
+
+void plan_request_ignore_store(struct arena *arena, struct plan_request *request)
+{
+    const struct text_list old = request->load.set;
+    const char **texts = (const char **) arena_array(arena, (size_t) old.count + 2, sizeof *texts);
+    for (unsigned i = 0; i < old.count; i++)
+        texts[i] = old.texts[i];
+    texts[old.count] = IGNORE_STORE_KEY "=true";
+    request->load.set = (struct text_list){texts, old.count + 1};
+}
+
+/* Only the scenarios show whether a value of --vary has a store. If one lacks a store that a fault
+ * names, all are read again: with the key that allows this, or else for their errors. */
+static enum exit_status add_compared_variants(const struct plan_request *request,
+                                              const struct loaded *loaded, struct plan *plan)
+{
+    if (request->vary.count == 0 || request->load.may_lack_store)
+        return add_variants(request, loaded, plan);
+    const struct plan before = *plan;
+    struct plan_request own = *request;
+    own.load.may_lack_store = true;
+    const enum exit_status status = add_variants(&own, loaded, plan);
+    if (status != EXIT_WELL || !plan_needs_ignore_store(plan))
+        return status;
+    own.load.may_lack_store = false;
+    if (plan_has_store(plan))
+        plan_request_ignore_store(&plan->arena, &own);
+    while (plan->variant_count > before.variant_count)
+        scenario_free(plan->scenarios[--plan->variant_count]);
+    while (plan->undivided_count > before.undivided_count)
+        scenario_free(plan->undivided[--plan->undivided_count]);
+    return add_variants(&own, loaded, plan);
+}
+
 /* ---- Shards ---------------------------------------------------------------------------------- */
 
 static bool number_from(const char *variable, uint64_t *number)
@@ -370,7 +420,7 @@ enum exit_status plan_add_file(const struct plan_request *request, const struct 
                                struct plan *plan)
 {
     char text[LIMIT_TEXT_MAX];
-    enum exit_status status = add_variants(request, loaded, plan);
+    enum exit_status status = add_compared_variants(request, loaded, plan);
     if (status == EXIT_WELL)
         status = admit_variants(plan->variant_count, 0, false);
     if (status == EXIT_WELL

@@ -36,6 +36,11 @@ enum exit_status plan_make(const struct plan_request *request, const struct load
 enum exit_status plan_add_file(const struct plan_request *request, const struct loaded *loaded,
                                struct plan *plan);
 void plan_free(struct plan *plan);
+/* Whether any variant has a store; and whether scenario_needs_ignore_store() for any. */
+bool plan_has_store(const struct plan *plan);
+bool plan_needs_ignore_store(const struct plan *plan);
+/* Adds that key to the request's --set. */
+void plan_request_ignore_store(struct arena *arena, struct plan_request *request);
 /* Sets only the shard: from --shard, or from the environment of a Slurm array or an indexed
  * Kubernetes job. */
 enum exit_status plan_choose_shard(const struct plan_request *request, struct plan *plan);

@@ -52,6 +52,7 @@ static const struct {
     {"expect", PART_NONE},
     {"objectives", PART_NONE},
     {"variants", PART_NONE},
+    {"ignore_store", PART_NONE},
     {"assumed", PART_NONE},
     {"observed", PART_NONE},
 };

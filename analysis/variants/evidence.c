@@ -10,6 +10,7 @@
 #include "scenarios/language/text/yaml.h"
 #include "sim/cluster/needs.h"
 #include "sim/cluster/times.h"
+#include "sim/faults/schedule/absent_store.h"
 #include "sim/metrics.h"
 #include "sim/observe/assumptions.h"
 #include "sim/observe/convergence.h"
@@ -203,6 +204,7 @@ struct traits traits_of(const struct scenario *s)
                            .model = model_of(s),
                            .has_convergence = convergence_applies(s),
                            .suits_election = study_suits_election(s),
+                           .is_spared = faults_are_for_absent_store(s),
                            .writes = writes,
                            .writes_outside = workload_writes_outside(&s->workload),
                            .pauses = has_fault_that(FAULT_PAUSES, s),

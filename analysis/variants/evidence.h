@@ -51,18 +51,19 @@ struct traits {
     double election_timeout; /* how long a node waits for a silent leader; 0: unknown */
     double failure_timeout;  /* if it sets the timeout of the algorithm; else 0 */
     double least_timeout;    /* see times_failure_timeout(); 0: unknown */
-    double handover;     /* two leaders that overlap no longer than this are only handing over */
-    double interval;     /* between two writes; 0: there are none */
-    double change_cost;  /* leader_change_cost */
-    double store_away;   /* the longest fault that takes the whole store away, and then ends */
-    double warm_up;      /* the longest that a new leader is expected to need */
-    uint64_t model;      /* equal for the same system, or else the same algorithm; 0: unknown */
+    double handover;    /* two leaders that overlap no longer than this are only handing over */
+    double interval;    /* between two writes; 0: there are none */
+    double change_cost; /* leader_change_cost */
+    double store_away;  /* the longest fault that takes the whole store away, and then ends */
+    double warm_up;     /* the longest that a new leader is expected to need */
+    uint64_t model;     /* equal for the same system, or else the same algorithm; 0: unknown */
     enum operation_guard guard;
     bool knows_guard;    /* the scenario is known, and has this guard with every seed */
     bool writes;         /* there is a workload */
     bool writes_outside; /* see workload_writes_outside() */
     bool pauses;         /* a fault pauses processes */
     bool has_hiccups;
+    bool is_spared;           /* all its faults are for a store, and it has none */
     bool has_everyday_faults; /* recurring stalls or lost datagrams, which an estimate can test */
     bool loses_datagrams;     /* see scenario_loses_datagrams() */
     bool names_transport;     /* or has a system; otherwise, the algorithm's default applies */

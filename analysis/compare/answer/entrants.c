@@ -145,6 +145,7 @@ static struct entrant entrant_of(const struct verdict *v, const struct contender
                             .loses_writes = marks_runs(v, group, FAILURE_LOST_WRITES) > 0,
                             .counts_lost_writes = v->facts[group].counts_lost_writes,
                             .has_note = has_note,
+                            .is_spared = t->is_spared,
                             .transport = open_transport_of(t)};
 }
 

@@ -10,6 +10,7 @@
 #include "scenarios/language/read/links.h"
 #include "scenarios/language/read/reader.h"
 #include "sim/engine/run_end.h"
+#include "sim/faults/schedule/absent_store.h"
 #include "sim/faults/schedule/occurrences.h"
 #include "sim/steps/step.h"
 
@@ -174,8 +175,10 @@ static const char *what_happens(const struct model *m, const struct fault_spec *
                                 const char *length)
 {
     struct sentence t = {m, fault_kinds[f->kind], &f->arguments, .length = length};
-    if (selects_no_node(m->s, &f->arguments.target) || selects_no_node(m->s, &f->arguments.from)
-        || selects_no_node(m->s, &f->arguments.to))
+    const bool lacks_nodes = selects_no_node(m->s, &f->arguments.target)
+                             || selects_no_node(m->s, &f->arguments.from)
+                             || selects_no_node(m->s, &f->arguments.to);
+    if (lacks_nodes && !(m->is_brief && fault_lacks_store(m->s, f)))
         return TEXT(m, "`%s` has no target", t.kind->name);
     (void) model_selector(m, &f->arguments.target, &t.is_plural); /* a noun can come before it */
     const char *text = filled(&t, words_of(m, t.kind));

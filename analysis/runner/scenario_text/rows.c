@@ -260,6 +260,12 @@ const char *model_selector(const struct model *m, const struct selector *selecto
             count++;
             continue;
         }
+        const bool has_no_other_services = s->services == 0 || needs_of(s).what == NEEDS_STORE;
+        if (m->is_brief && item->kind == SELECTOR_STORE && has_no_other_services) {
+            roles = model_join(m, roles, " and ", "the store");
+            count++;
+            continue;
+        }
         const bool is_node = item->kind == SELECTOR_NODE;
         const node_id first = is_node ? item->index : 0;
         for (node_id id = first; id < (is_node ? first + 1 : s->nodes + s->services); id++)

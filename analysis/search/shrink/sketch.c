@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "scenarios/language/read/absent_store.h"
 #include "scenarios/language/read/assumed.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/systems/system.h"
@@ -168,6 +169,8 @@ static void read_scenario(struct sketch *s, const struct scenario *scenario, uin
             add_section(s, section, tree->entries[i].value);
     }
     add_guesses(s);
+    if (scenario_ignores_store(scenario)) /* the result has no variants */
+        sketch_set(s, IGNORE_STORE_KEY, NULL, "true");
 }
 
 void sketch_open(struct sketch *s, const struct scenario *scenario, uint64_t seed,

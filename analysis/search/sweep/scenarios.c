@@ -215,6 +215,31 @@ static enum exit_status plan_file(struct swept_files *files, struct swept_file *
     return status;
 }
 
+static enum exit_status plan_files(struct swept_files *files, bool may_lack_store)
+{
+    enum exit_status status = EXIT_WELL;
+    plan_free(&files->plan);
+    plan_free(&files->left_out);
+    for (unsigned i = 0; status == EXIT_WELL && i < files->count; i++) {
+        files->all[i].request.load.may_lack_store = may_lack_store;
+        status = plan_file(files, &files->all[i]);
+    }
+    return status;
+}
+
+/* One file with a store is enough for the faults of all. Without one, they get their errors. */
+static enum exit_status plan_compared_files(struct swept_files *files)
+{
+    const enum exit_status status = plan_files(files, true);
+    if (status != EXIT_WELL
+        || !(plan_needs_ignore_store(&files->plan) || plan_needs_ignore_store(&files->left_out)))
+        return status;
+    if (plan_has_store(&files->plan) || plan_has_store(&files->left_out))
+        for (unsigned i = 0; i < files->count; i++)
+            plan_request_ignore_store(&files->arena, &files->all[i].request);
+    return plan_files(files, false);
+}
+
 enum exit_status swept_files_open(const struct sweep_request *request, struct swept_files *files)
 {
     enum exit_status status = EXIT_WELL;
@@ -224,8 +249,8 @@ enum exit_status swept_files_open(const struct sweep_request *request, struct sw
         status = load_file(request, files);
     if (status == EXIT_WELL && files->count > 1 && files->variants.count > 0)
         status = select_variants(files);
-    for (unsigned i = 0; status == EXIT_WELL && i < files->count; i++)
-        status = plan_file(files, &files->all[i]);
+    if (status == EXIT_WELL)
+        status = files->count > 1 ? plan_compared_files(files) : plan_files(files, false);
     files->selection.left_out = files->left_out.scenarios;
     files->selection.left_out_count = files->left_out.variant_count;
     return status;

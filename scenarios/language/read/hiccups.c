@@ -167,7 +167,7 @@ static bool find_machines(struct reader *r, struct entry *e)
     }
     if (e->together) {
         e->machines[0] = (struct selector){items, used};
-        e->machine_count = 1;
+        e->machine_count = used > 0; /* see absent_store.h */
     }
     return true;
 }

@@ -3,6 +3,7 @@
 #include "sim/cluster/select_list.h"
 #include "sim/cluster/times.h"
 #include "sim/engine/world_state.h"
+#include "sim/faults/schedule/absent_store.h"
 #include "sim/faults/schedule/chaos.h"
 #include "sim/machine/causes.h"
 #include "sim/observe/elections.h"
@@ -211,7 +212,7 @@ void misses_reset(struct world *w)
     w->newest_fault_at = TIME_NONE;
     memset(w->misses, 0, row_count(s) * sizeof *w->misses);
     for (uint32_t i = 0; i < s->fault_count; i++)
-        if (s->faults[i].step == 0)
+        if (s->faults[i].step == 0 && !fault_lacks_store(s, &s->faults[i]))
             expect(w, i, &s->faults[i]);
         else /* a step that the run does not reach has failed the run already */
             w->misses[i]
@@ -269,6 +270,10 @@ void misses_count(struct world *w, struct fault_row *row, bool is_too_early, boo
     const bool needs_targets = !is_omitted && fault_kinds[row->kind]->effects != FAULT_STARTS;
     enum fault_miss shortfall = needs_targets ? w->shortfall : MISS_NONE;
     w->shortfall = MISS_NONE;
+    const struct scenario *s = w->scenario;
+    if (row->miss != MISS_NONE && row->spec < s->fault_count
+        && fault_lacks_store(s, &s->faults[row->spec]))
+        return;
     if (is_too_early)
         shortfall = MISS_STARTING;
     if (row->miss == MISS_NONE && (is_step || shortfall == MISS_NONE)) {
