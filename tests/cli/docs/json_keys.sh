@@ -96,6 +96,7 @@ printed review "$root/tests/data/transcripts/scenarios/operator-slow-api.yaml"
 printed tune broken.yaml
 printed check quickstart
 printed check stories/bully
+echo 1ms >times.txt && printed check quickstart --set 'network.latency=empirical(times.txt)'
 printed run stories/bully --set 'objectives=[availability > 50%]'
 printed run quickstart --runs 2 --set 'expect=[elections == 0]'
 sed 's/^duration:.*/duration: 3/' "$root/scenarios/quickstart.yaml" >wrong.yaml
