@@ -23,6 +23,7 @@ struct present {
     struct arena *arena;
     struct distinct variants; /* `value` is the index of the scenario, plus 1 */
     const char *of_all;       /* the inputs of all scenarios, once they are needed; or NULL */
+    uint64_t seed;            /* of `of_all` */
     bool any_draws;
 };
 
@@ -39,36 +40,49 @@ static const char *with_algorithm(struct arena *arena, const char *lines, const 
                                                           : inputs_join(arena, lines, built_in);
 }
 
+static const char *with_guest(struct arena *arena, const char *lines, const struct scenario *s)
+{
+    const struct algorithm *guest = guest_in(s->algorithm, s->config);
+    return guest != NULL ? with_algorithm(arena, lines, guest->name) : lines;
+}
+
 /* A seed that draws wrong settings gets its error when it runs. */
 static const char *inputs_of_seed(struct arena *arena, const struct scenario *s, uint64_t seed)
 {
     struct diagnostics ignored = {};
     struct scenario *drawn = scenario_draws(s) ? scenario_of_seed(s, seed, &ignored) : NULL;
     const struct scenario *own = drawn != NULL ? drawn : s;
-    const struct algorithm *guest = guest_in(own->algorithm, own->config);
     const char *lines = with_algorithm(arena, inputs_lines(arena, own), own->algorithm->name);
-    if (guest != NULL)
-        lines = with_algorithm(arena, lines, guest->name);
+    lines = with_guest(arena, lines, own);
     scenario_free(drawn);
     diagnostics_clear(&ignored);
     return lines;
 }
 
-/* Files in two folders can give two inputs the same name, so a variant that the sweep knows answers
- * only for itself. */
-static const char *inputs_now(struct present *p, const char *variant, uint64_t seed)
+static const char *inputs_of_all(struct present *p, uint64_t seed)
 {
     const struct sweep_scope *scope = p->scope;
-    const uint32_t number = distinct_entry(&p->variants, variant, strlen(variant))->value;
-    if (number > 0)
-        return inputs_of_seed(p->arena, scenario_at(scope, number - 1), seed);
-    if (p->of_all != NULL && !p->any_draws)
+    if (p->of_all != NULL && (!p->any_draws || p->seed == seed))
         return p->of_all;
     p->of_all = "";
+    p->seed = seed;
     for (unsigned i = 0; i < scope->count + scope->files.left_out_count; i++)
         p->of_all = inputs_join(p->arena, p->of_all,
                                 inputs_of_seed(p->arena, scenario_at(scope, i), seed));
     return p->of_all;
+}
+
+/* Files in two folders can give two inputs the same name, so a variant that the sweep knows answers
+ * only for itself. */
+static const char *changed_since(struct present *p, const char *variant, uint64_t seed,
+                                 const char *stored)
+{
+    const uint32_t number = distinct_entry(&p->variants, variant, strlen(variant))->value;
+    if (number == 0)
+        return inputs_changed(p->arena, inputs_of_all(p, seed), stored);
+    const struct scenario *own = scenario_at(p->scope, number - 1);
+    return inputs_changed(p->arena, inputs_of_seed(p->arena, own, seed),
+                          with_guest(p->arena, stored, own));
 }
 
 bool changed_input_for_sweep(sqlite3 *db, const struct sweep_scope *scope, const char *condition,
@@ -91,10 +105,9 @@ bool changed_input_for_sweep(sqlite3 *db, const struct sweep_scope *scope, const
         distinct_entry(&p.variants, s->variant, strlen(s->variant))->value = i + 1;
         p.any_draws |= scenario_draws(s);
     }
-    while (*name == NULL && sqlite3_step(row) == SQLITE_ROW) {
-        const char *now = inputs_now(&p, text_at(row, 0), (uint64_t) sqlite3_column_int64(row, 1));
-        *name = inputs_changed(arena, now, with_algorithm(arena, text_at(row, 3), text_at(row, 2)));
-    }
+    while (*name == NULL && sqlite3_step(row) == SQLITE_ROW)
+        *name = changed_since(&p, text_at(row, 0), (uint64_t) sqlite3_column_int64(row, 1),
+                              with_algorithm(arena, text_at(row, 3), text_at(row, 2)));
     distinct_free(&p.variants);
     return sqlite3_finalize(row) == SQLITE_OK;
 }
