@@ -35,24 +35,28 @@ static sim_ns decade_length(const struct tail_table *tail, unsigned decade, uint
     return sim_times(tail->steps[step].length, thousandths) / 1000;
 }
 
-/* Each decade of the tail is a kind, until the draws become too rare, too long, or all alike. */
+/* Each decade of the tail is a kind, until the draws become too rare, too long, or all alike. In a
+ * histogram, several decades can have one length, and much longer draws can follow them. */
 static void add_tail_kinds(struct proposed_source *p, const struct rate_model *m,
                            const struct tail_table *tail, uint32_t thousandths)
 {
     const struct recurrence *r = p->source->recurrence;
     const double per_year = (r != NULL ? r->per_second : DRAWS_PER_SECOND) * DAY_SECONDS * 365;
+    const sim_ns longest = decade_length(tail, TAIL_DECADES, thousandths);
     for (unsigned decade = 0; decade <= TAIL_DECADES; decade++) {
         const uint32_t kind = 1u << (BIAS_TAIL + decade);
         const double share = tail->steps[bias_tail_step(BIAS_TAIL + decade)].share;
         const sim_ns least = decade_length(tail, decade, thousandths);
         const sim_ns most = decade_length(tail, decade + 1, thousandths);
-        if (decade > 0 && (per_year * share < TAIL_PER_YEAR_MIN || share >= 1))
+        if (decade > 0 && per_year * share < TAIL_PER_YEAR_MIN)
             return;
+        if (decade > 0 && (share >= 1 || least == decade_length(tail, decade - 1, thousandths)))
+            continue;
         if (r != NULL || (decade > 0 && model_is_long(m, most)))
             p->kinds |= kind;
         if (r != NULL && !model_is_long(m, most))
             p->short_kinds |= kind;
-        if (least > TAIL_UNITS_MAX * m->scale.unit || most - least < least / 50)
+        if (least > TAIL_UNITS_MAX * m->scale.unit || longest - least < least / 50)
             return;
     }
 }

@@ -30,6 +30,10 @@ has 0.0627 "system: keepalived, $three, network: {loss: 'burst(0.1%, 70%, 90%, 0
 has 1 "algorithm: lease, $three, failure_timeout: 1s, hiccups: [{pause: store, every: exponential(1d), for: 6s..9s}]"
 has 1 "$raft, failure_timeout: 1s, hiccups: [{isolate: follower, every: exponential(1d), for: 30s..60s}]"
 
+# In a histogram, most draws are equal, and the long ones are rare: 1440 pauses a day × 0.0001.
+has 0.144 "algorithm: lease, $three, failure_timeout: 2s,
+    hiccups: [{pause: all, every: exponential(1m), for: 'empirical(20ms x9990, 300ms x9, 5s)'}]"
+
 # Two of these partitions in a row would depose the leader, but they are at least 40 s apart.
 estimate "$pre_vote, failure_timeout: 2s, faults: [{every: 40s..80s, for: 100ms..1.5s, isolate: leader}]"
 holds "$rate = 0 AND j -> '\$.variants[0].false_failovers_per_day.high' = 'null'"
@@ -39,6 +43,8 @@ verdict passed
 has 5.4 "$raft, failure_timeout: 1s, network: {transport: tcp, latency: 5ms..10ms, loss: 3%}"
 has 5.5 "$raft, failure_timeout: 400ms, raft: {heartbeat_interval: 100ms}, network: {latency: 'lognormal(30ms, 1.2)'}"
 has 18 "system: etcd, $three, workload: {interval: 500ms}, disk: {sync: 'lognormal(5ms, 1.5)'}"
+has 0.4 "system: etcd, etcd: {election-timeout: 7000}, $three, network: {latency: 1ms}, workload: {interval: 1s},
+    disk: {sync: 'empirical(5ms x9989, 1s x5, 4s x5, 8s)'}"
 has 5 "$pre_vote, failure_timeout: 1s, faults: [{every: exponential(6h), for: 1m..2m, loss: 40%}]"
 has 0.2 "$pre_vote, failure_timeout: 3s, hiccups: [{pause: all, every: exponential(2m), for: 'gamma(500ms, 0.5)'}]"
 # Only a leader whose timers earlier stalls have shifted loses its quorum check.
