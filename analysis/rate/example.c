@@ -16,6 +16,9 @@
 #define START_TIMEOUTS 10
 
 static constexpr unsigned LENGTH_TRIES = 3; /* each is half as long again */
+static constexpr unsigned BISECTIONS = 5;
+static constexpr uint64_t BISECTION_SEEDS
+    = 8; /* with more, only bad luck would depose the leader */
 /* At a lower rate, the runs of all seeds together would hardly have one. */
 static constexpr double AS_WRITTEN_PER_DAY_MIN = 0.05;
 
@@ -71,7 +74,7 @@ static bool take_run(void *context, const struct run_record *record)
 
 /* Sets the seed and the election, if a run has a false failover. With EXAMPLE_STALL, the added
  * stall must be its cause. */
-static bool try_seeds(struct rate_example *x, const struct scenario *scenario,
+static bool try_seeds(struct rate_example *x, const struct scenario *scenario, uint64_t seed_count,
                       struct failure *failure)
 {
     struct arena arena = {0};
@@ -80,7 +83,7 @@ static bool try_seeds(struct rate_example *x, const struct scenario *scenario,
     const unsigned count = rate_example_changes(&arena, x, changes);
     struct scenario *changed = scenario_changed(scenario, changes, count, &wrong);
     struct batch batch = {changed,
-                          {1, EXAMPLE_SEEDS},
+                          {1, seed_count},
                           .budget = EXAMPLE_EVENTS,
                           .budget_cuts = true,
                           .without_hash = true};
@@ -89,6 +92,37 @@ static bool try_seeds(struct rate_example *x, const struct scenario *scenario,
     diagnostics_clear(&wrong);
     arena_free(&arena);
     return good;
+}
+
+/* To two digits. */
+static sim_ns round_length(sim_ns length)
+{
+    sim_ns unit = MILLISECOND;
+    while (length >= 100 * unit)
+        unit *= 10;
+    return rounded_up(length, unit);
+}
+
+/* The example argues for a longer timeout, and a typical fault often deposes the leader at that
+ * timeout, too. One that only just deposes the leader does not. */
+static bool shorten_fault(struct rate_example *x, const struct scenario *scenario,
+                          struct failure *failure)
+{
+    sim_ns harmless = 0;
+    for (unsigned i = 0; i < BISECTIONS; i++) {
+        struct rate_example shorter = *x;
+        shorter.length = round_length(harmless + (x->length - harmless) / 2);
+        shorter.election = 0;
+        if (shorter.length >= x->length)
+            return true;
+        if (!try_seeds(&shorter, scenario, BISECTION_SEEDS, failure))
+            return false;
+        if (shorter.election != 0)
+            *x = shorter;
+        else
+            harmless = shorter.length;
+    }
+    return true;
 }
 
 /* The typical fault can be just too short without the bad luck that came with it. */
@@ -103,10 +137,10 @@ static bool try_fault(struct rate_example *x, const struct scenario *scenario,
             x->length = sim_add(x->length, x->length / 2);
         const sim_ns end = sim_add(sim_times(x->at, 2), x->length > x->at / 2 ? x->length : 0);
         x->duration = scenario->duration < end ? rounded_up(end, SECOND) : 0;
-        if (!try_seeds(x, scenario, failure))
+        if (!try_seeds(x, scenario, EXAMPLE_SEEDS, failure))
             return false;
     }
-    return true;
+    return x->election == 0 || shorten_fault(x, scenario, failure);
 }
 
 static bool try_as_written(struct rate_example *x, double per_day, const struct scenario *scenario,
@@ -116,7 +150,7 @@ static bool try_as_written(struct rate_example *x, double per_day, const struct 
     const sim_ns wanted = rounded_up((sim_ns) (days * DAY), MINUTE);
     x->kind = EXAMPLE_AS_WRITTEN;
     x->duration = wanted <= scenario->duration ? 0 : wanted;
-    return per_day < AS_WRITTEN_PER_DAY_MIN || try_seeds(x, scenario, failure);
+    return per_day < AS_WRITTEN_PER_DAY_MIN || try_seeds(x, scenario, EXAMPLE_SEEDS, failure);
 }
 
 bool rate_find_example(struct rate *rate, const struct scenario *scenario, struct failure *failure)

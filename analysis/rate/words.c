@@ -2,6 +2,8 @@
 
 #include <math.h>
 
+#include "sim/faults/fault.h"
+
 static constexpr double TWO_DIGITS_FROM = 10; /* a lower effective sample size gives only one */
 
 struct period_words {
@@ -18,6 +20,7 @@ static const struct period_words periods[] = {{RATE_YEAR_DAYS, "year", "a year"}
 struct amount {
     struct phrase number;
     const struct period_words *period;
+    double value;
     bool is_one, is_bound;
 };
 
@@ -41,7 +44,7 @@ static struct amount amount_of(double per_day, const struct period_words *period
     const double unit
         = value <= 0 ? 1 : pow(10, floor(log10(value)) - (value < 10 ? digits - 1 : 1));
     value = (rounding == ROUND_UP ? ceil(value / unit - 1e-9) : round(value / unit)) * unit;
-    return (struct amount){phrase_format("%.10g", value), period, .is_one = value == 1};
+    return (struct amount){phrase_format("%.10g", value), period, value, .is_one = value == 1};
 }
 
 /* What happens less than once a year has other causes than the scenario has. But an objective can
@@ -61,7 +64,11 @@ static struct amount value_of(const struct rate *rate, struct rate_limit limit)
     if (rate_is_below_display(rate, limit))
         return (struct amount){phrase_format("1"), periods, .is_one = true, .is_bound = true};
     const int digits = rate->effective_size < TWO_DIGITS_FROM ? 1 : 2;
-    return amount_of(rate->per_day.value, period_of(limit), digits, ROUND_NEAREST);
+    const struct amount a = amount_of(rate->per_day.value, period_of(limit), digits, ROUND_NEAREST);
+    const struct amount of_limit = amount_of(limit.per_day, period_of(limit), 2, ROUND_NEAREST);
+    /* A rate that fails must not read as the limit itself. */
+    const bool hides_excess = rate->per_day.value > limit.per_day && a.value <= of_limit.value;
+    return hides_excess ? amount_of(rate->per_day.value, period_of(limit), 2, ROUND_UP) : a;
 }
 
 static const char *none_words(const struct rate *rate)
@@ -74,6 +81,21 @@ struct phrase rate_leader_words(const struct rate *rate, struct rate_limit limit
     if (rate->worst_leader[0] == '\0' || rate_is_below_display(rate, limit))
         return (struct phrase){""};
     return phrase_format(" if %s leads", rate->worst_leader);
+}
+
+struct phrase rate_cause_words(const struct rate *rate)
+{
+    static const struct {
+        uint32_t effect;
+        const char *words;
+    } causes[] = {{FAULT_LOSES, "packet loss"},
+                  {FAULT_PAUSES, "pauses"},
+                  {FAULT_STALLS, "disk stalls"},
+                  {FAULT_CUTS, "partitions"}};
+    for (size_t i = 0; rate->example.length > 0 && i < sizeof causes / sizeof *causes; i++)
+        if ((fault_kinds[rate->example.fault]->effects & causes[i].effect) != 0)
+            return phrase_format(", mostly from %s", causes[i].words);
+    return (struct phrase){""};
 }
 
 struct phrase rate_cell(const struct rate *rate, struct rate_limit limit)

@@ -17,6 +17,8 @@ struct phrase rate_words(const struct rate *rate, struct rate_limit limit);
 struct phrase rate_words_with_noun(const struct rate *rate, struct rate_limit limit);
 /* " if sfo leads", where another leader has a clearly lower rate; otherwise "". */
 struct phrase rate_leader_words(const struct rate *rate, struct rate_limit limit);
+/* ", mostly from pauses", if one kind of fault causes most of them; otherwise "". */
+struct phrase rate_cause_words(const struct rate *rate);
 /* "1 a month" */
 struct phrase rate_limit_words(struct rate_limit limit);
 /* Below this rate a day, these functions give a bound instead of the value. */
