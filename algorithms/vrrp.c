@@ -505,6 +505,7 @@ static const struct algorithm_facts facts = {
     .timing = timing_facts,
     .fixes = fixes,
     .tying_priority = VRRP_PRIORITY_DEFAULT,
+    .splits_in_false_failovers = true,
 };
 
 const struct algorithm vrrp_algorithm = {

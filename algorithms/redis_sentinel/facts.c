@@ -53,4 +53,5 @@ const struct algorithm_facts redis_sentinel_facts = {
     .waits = waits,
     .timing = timing_facts,
     .fixes = fixes,
+    .splits_in_false_failovers = true,
 };

@@ -43,6 +43,10 @@ struct algorithm_facts {
      * then wins. A member without a priority has this one. */
     int32_t tying_priority;
 
+    /* A leader keeps its role until it hears from its successor, so each false failover can cause
+     * split brain, with any options. */
+    bool splits_in_false_failovers;
+
     /* How the messages of an election grow in the worst order of the nodes, if the default order
      * needs fewer: "n^2". */
     const char *worst_messages;

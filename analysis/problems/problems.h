@@ -19,6 +19,10 @@
 #define PROBLEM_ENUM(name, key, meaning) PROBLEM_##name,
 enum problem_kind { PROBLEM_KINDS(PROBLEM_ENUM) PROBLEM_COUNT };
 #undef PROBLEM_ENUM
+#define PROBLEM_BIT(kind) (1u << (kind))
+#define SAFETY_PROBLEMS                                                                            \
+    (PROBLEM_BIT(PROBLEM_VIOLATION) | PROBLEM_BIT(PROBLEM_SPLIT_BRAIN)                             \
+     | PROBLEM_BIT(PROBLEM_LOST_WRITES))
 extern const char *const problem_kind_keys[PROBLEM_COUNT],
     *const problem_kind_meanings[PROBLEM_COUNT];
 

@@ -10,11 +10,6 @@
 #include "analysis/settings/space.h"
 #include "scenarios/language/text/arena.h"
 
-#define PROBLEM_BIT(kind) (1u << (kind))
-#define SAFETY_PROBLEMS                                                                            \
-    (PROBLEM_BIT(PROBLEM_VIOLATION) | PROBLEM_BIT(PROBLEM_SPLIT_BRAIN)                             \
-     | PROBLEM_BIT(PROBLEM_LOST_WRITES))
-
 #define FIX_CHANGES_MAX 16u
 
 /* Keys and values as for --set. */

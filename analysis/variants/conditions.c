@@ -2,7 +2,9 @@
 
 #include <string.h>
 
+#include "analysis/settings/value_ranges.h"
 #include "scenarios/language/language.h"
+#include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/yaml.h"
 
 /* ---- Fingerprints ---------------------------------------------------------------------------- */
@@ -140,10 +142,58 @@ static void add_setting(void *context, const char *key, const char *value)
     fingerprint_add(&f->print, f->variant, key, value);
 }
 
+struct designing {
+    const struct scenario *scenario;
+    struct value_ranges ranges;
+    uint64_t hash;
+};
+
+static bool is_time(const struct designing *d, const char *key)
+{
+    const struct algorithm *a = d->scenario->algorithm;
+    for (unsigned i = 0; i < d->ranges.count; i++)
+        if (key_lies_in(key, d->ranges.all[i].setting.key))
+            return true;
+    for (const struct scaled_time *t = a->scaled_times; t != NULL && t->option != NULL; t++)
+        if (key_lies_in(key, phrase_format("%s.%s", a->name, t->option).text))
+            return true;
+    return strcmp(key, "failure_timeout") == 0;
+}
+
+static bool is_default(const struct scenario *s, const char *key, const char *value)
+{
+    const char *name = setting_of_owner(s, key);
+    struct tune_setting setting;
+    return name != NULL && tune_setting_read(&setting, s, name)
+           && strcmp(value, setting.standard) == 0;
+}
+
+static void add_to_design(void *context, const char *key, const char *value)
+{
+    struct designing *d = context;
+    if (part_of(key) != PART_CONDITIONS && !is_time(d, key) && !is_default(d->scenario, key, value))
+        d->hash += setting_hash(key, value);
+}
+
+/* A system's times are known only by their written keys. */
+static uint64_t design_of(const struct scenario *scenario)
+{
+    struct designing d = {scenario, .hash = EVIDENCE_HASH_START};
+    struct failure failure = {};
+    if (!value_ranges_open(&d.ranges, scenario, NULL, 0, &failure)) {
+        failure_clear(&failure);
+        return 0;
+    }
+    settings_visit(scenario_written_tree(scenario), add_to_design, &d);
+    return d.hash;
+}
+
 struct fingerprint fingerprint_of(const struct scenario *scenario, const char *variant)
 {
     struct fingerprinting f = {.variant = variant};
-    if (scenario_tree(scenario) != NULL)
-        settings_visit(scenario_tree(scenario), add_setting, &f);
+    if (scenario_tree(scenario) == NULL)
+        return f.print;
+    settings_visit(scenario_tree(scenario), add_setting, &f);
+    f.print.design = design_of(scenario);
     return f.print;
 }

@@ -63,8 +63,9 @@ static void note_setup(struct gathering *g, uint32_t group, struct fingerprint *
     struct fingerprint changes = {0};
     for (unsigned i = 0; !complete && i < run->override_count; i++)
         fingerprint_add(&changes, run->variant, run->overrides[i].key, run->overrides[i].value);
-    *print = s != NULL ? fingerprint_of(s, run->variant)
-                       : (struct fingerprint){evidence_mix(changes.setup, run->scenario_text), 0};
+    *print = s != NULL
+                 ? fingerprint_of(s, run->variant)
+                 : (struct fingerprint){.setup = evidence_mix(changes.setup, run->scenario_text)};
     print->conditions += changes.conditions;
 }
 

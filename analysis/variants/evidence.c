@@ -5,6 +5,7 @@
 
 #include "algorithms/lock/lock.h"
 #include "analysis/rate/everyday.h"
+#include "analysis/rate/split_brain.h"
 #include "analysis/variants/study.h"
 #include "scenarios/language/read/failure_timeout.h"
 #include "scenarios/language/text/yaml.h"
@@ -162,14 +163,6 @@ static bool draws_loss(const struct scenario *s)
     return false;
 }
 
-static bool has_everyday_faults(const struct scenario *s)
-{
-    bool has_some = s->hiccup_count > 0 || scenario_loses_datagrams(s);
-    for (uint32_t i = 0; i < s->fault_count; i++)
-        has_some |= s->faults[i].recurring && everyday_keeps_fault(s, i);
-    return has_some && everyday_exists(s);
-}
-
 struct traits traits_of(const struct scenario *s)
 {
     const struct algorithm *a = s->algorithm;
@@ -193,7 +186,10 @@ struct traits traits_of(const struct scenario *s)
                            .fenced = fenced,
                            .unique_terms = has_unique_terms(s),
                            .has_hiccups = s->hiccup_count > 0,
-                           .has_everyday_faults = has_everyday_faults(s),
+                           .is_calm = scenario_is_calm(s),
+                           .splits_unavoidably = split_brain_is_unavoidable(s),
+                           .splits_everyday = split_brain_may_be_everyday(s),
+                           .has_single_store = needs_of(s).what == NEEDS_STORE && s->services == 1,
                            .loses_datagrams = scenario_loses_datagrams(s),
                            .names_transport = names_transport(s),
                            .uses_tcp = s->transport == TRANSPORT_TCP,

@@ -63,10 +63,13 @@ struct traits {
     bool writes_outside; /* see workload_writes_outside() */
     bool pauses;         /* a fault pauses processes */
     bool has_hiccups;
-    bool is_spared;           /* all its faults are for a store, and it has none */
-    bool has_everyday_faults; /* recurring stalls or lost datagrams, which an estimate can test */
-    bool loses_datagrams;     /* see scenario_loses_datagrams() */
-    bool names_transport;     /* or has a system; otherwise, the algorithm's default applies */
+    bool is_spared;          /* all its faults are for a store, and it has none */
+    bool is_calm;            /* see scenario_is_calm() */
+    bool splits_unavoidably; /* see split_brain_is_unavoidable() */
+    bool splits_everyday;    /* see split_brain_may_be_everyday() */
+    bool has_single_store;   /* no node leads without the store, which is one server */
+    bool loses_datagrams;    /* see scenario_loses_datagrams() */
+    bool names_transport;    /* or has a system; otherwise, the algorithm's default applies */
     bool uses_tcp;
     bool draws_loss;   /* `loss` is among the kinds of its `chaos` */
     bool asynchronous; /* the leader alone acknowledges them */
@@ -86,6 +89,7 @@ struct traits {
 /* Equal numbers mean equal parts of two scenarios; see conditions.h. */
 struct fingerprint {
     uint64_t setup, conditions;
+    uint64_t design; /* the setup without its timeouts and intervals; 0: unknown */
 };
 
 /* FNV-1a, for such numbers. */

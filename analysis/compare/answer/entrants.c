@@ -10,6 +10,7 @@ struct sorting {
     const struct contender *all;
     const struct factors *factors;
     const struct factor *timeout; /* or NULL */
+    const bool *is_named_timeout; /* by group; NULL if there is such a factor */
 };
 
 bool entrants_differ_by(const struct factor *factor)
@@ -49,8 +50,41 @@ static bool share_factors(const struct sorting *s, uint32_t a, uint32_t b, bool 
     return true;
 }
 
+static bool share_timeout(const struct sorting *s, uint32_t a, uint32_t b)
+{
+    const struct traits *x = &s->all[a].traits, *y = &s->all[b].traits;
+    return x->least_timeout == y->least_timeout && x->election_timeout == y->election_timeout;
+}
+
+static bool share_design(const struct sorting *s, uint32_t a, uint32_t b)
+{
+    const uint64_t design = s->all[a].fingerprint.design;
+    return design != 0 && design == s->all[b].fingerprint.design && share_condition(s, a, b);
+}
+
+/* Names and files are the timeouts of one variant if only their times differ, as a lease and its
+ * renew deadline do. If two of them differ at the same timeout, another time is being compared. */
+static const bool *find_named_timeouts(struct arena *arena, const struct sorting *s)
+{
+    bool *is_timeout = arena_array(arena, s->groups->count, sizeof *is_timeout);
+    uint32_t *designs = arena_array(arena, s->groups->count, sizeof *designs);
+    for (uint32_t i = 0; i < s->groups->count; i++) {
+        designs[i] = first_like(s, i, share_design);
+        is_timeout[i] = true;
+        for (uint32_t k = designs[i]; k < i; k++)
+            if (designs[k] == designs[i] && share_timeout(s, k, i))
+                is_timeout[designs[i]]
+                    &= s->all[k].fingerprint.setup == s->all[i].fingerprint.setup;
+    }
+    for (uint32_t i = 0; i < s->groups->count; i++)
+        is_timeout[i] = is_timeout[designs[i]];
+    return is_timeout;
+}
+
 static bool share_family(const struct sorting *s, uint32_t a, uint32_t b)
 {
+    if (s->is_named_timeout != NULL && s->is_named_timeout[a] && share_design(s, a, b))
+        return true;
     return share_factors(s, a, b, true) && share_condition(s, a, b);
 }
 
@@ -67,12 +101,6 @@ static bool share_variant(const struct sorting *s, uint32_t a, uint32_t b)
     if (x->setup == y->setup && x->conditions != y->conditions)
         return true;
     return share_algorithm(s, a, b) && share_factors(s, a, b, false);
-}
-
-static bool share_timeout(const struct sorting *s, uint32_t a, uint32_t b)
-{
-    const struct traits *x = &s->all[a].traits, *y = &s->all[b].traits;
-    return x->least_timeout == y->least_timeout && x->election_timeout == y->election_timeout;
 }
 
 /* The first varied number that changes the election timeout, if all else stays the same. */
@@ -121,8 +149,6 @@ static struct entrant entrant_of(const struct verdict *v, const struct contender
     const bool lacks_spare = has_failovers && v->facts[group].defect == DEFECT_NO_SPARE
                              && (all->had_crash || all->had_partition);
     const bool never_led = c->sums.never_led > 0 || v->facts[group].defect == DEFECT_NO_LEADER;
-    const bool has_limit
-        = v->timeout_key != NULL || v->checks.objectives[group].rate_limit.is_objective;
     const bool needs_guard = has_failovers && t->guard == GUARD_NONE;
     return (struct entrant){.timeout = has_failovers ? v->facts[group].timeout : 0,
                             .longest_timeout = t->election_timeout,
@@ -133,8 +159,6 @@ static struct entrant entrant_of(const struct verdict *v, const struct contender
                             .stays_down
                             = never_led || problems_have(&c->problems, PROBLEM_STAYS_DOWN),
                             .has_storms = c->sums.storms.runs > 0,
-                            .has_rate_limit = has_limit,
-                            .flaps = v->facts[group].flapping_runs > 0 && !has_limit,
                             .keeps_leader = !problems_have(&c->problems, PROBLEM_LEADER_CHANGES),
                             .fails_over_late = v->facts[group].defect == DEFECT_NO_FAILOVER,
                             .needs_guard = needs_guard,
@@ -153,8 +177,11 @@ void entrants_gather(struct arena *arena, const struct run_groups *groups,
                      const struct contenders *all, struct verdict *v)
 {
     struct entrant *entrants = arena_array(arena, groups->count, sizeof *entrants);
-    struct sorting s = {groups, all->all, &v->factors, NULL};
-    s.timeout = v->study.kind == STUDY_OF_ELECTION ? NULL : find_timeout(s);
+    struct sorting s = {groups, all->all, .factors = &v->factors};
+    const bool has_timeouts = v->study.kind != STUDY_OF_ELECTION;
+    s.timeout = has_timeouts ? find_timeout(s) : NULL;
+    if (has_timeouts && s.timeout == NULL)
+        s.is_named_timeout = find_named_timeouts(arena, &s);
     v->timeout_key = s.timeout != NULL ? s.timeout->key : NULL;
     for (uint32_t i = 0; i < groups->count; i++) {
         struct entrant *e = &entrants[i];
@@ -165,6 +192,7 @@ void entrants_gather(struct arena *arena, const struct run_groups *groups,
         e->family = entrants[first_like(&s, i, share_family)].family;
         e->variant = entrants[e->family < i ? e->family : first_like(&s, i, share_variant)].variant;
         e->algorithm = first_like(&s, i, share_algorithm);
+        e->design = s.is_named_timeout != NULL ? first_like(&s, i, share_design) : e->family;
     }
     v->entrants = entrants;
 }

@@ -101,13 +101,22 @@ bool marks_have_sign(const struct verdict *v, uint32_t group, char sign)
     return mark < FAILURE_MARK_COUNT && mark_words[mark].sign == sign;
 }
 
-const char *marks_signs(struct arena *arena, const struct verdict *v, uint32_t group, bool has_star)
+/* A safe run at one timeout does not make a variant safe that has split brain at another one.
+ * '\0': the group has no sign. */
+static char sign_of(const struct verdict *v, uint32_t group)
 {
     const enum failure_mark mark = marks_worst(v, group);
-    const char *star = has_star ? "*" : "";
-    if (mark == FAILURE_MARK_COUNT)
+    if (v->outcome.standings[group].has_unsafe_timeout)
+        return SIGN_UNSAFE;
+    return mark < FAILURE_MARK_COUNT ? mark_words[mark].sign : '\0';
+}
+
+const char *marks_signs(struct arena *arena, const struct verdict *v, uint32_t group, bool has_star)
+{
+    const char sign = sign_of(v, group), *star = has_star ? "*" : "";
+    if (sign == '\0')
         return star;
-    const char sign = mark_words[mark].sign; /* a letter must not join the unit */
+    /* A letter must not join the unit. */
     return arena_format(arena, "%s%s%c", star, sign == SIGN_MISSED ? " " : "", sign);
 }
 
@@ -137,6 +146,14 @@ const char *marks_nouns(struct arena *arena, const struct verdict *v, char sign,
     return list_marks(arena, v, sign, among, true);
 }
 
+static bool marks_whole_row(const struct verdict *v)
+{
+    for (uint32_t i = 0; i < v->count; i++)
+        if (sign_of(v, i) == SIGN_UNSAFE && !marks_have_sign(v, i, SIGN_UNSAFE))
+            return true;
+    return false;
+}
+
 const char *marks_legend(struct arena *arena, const struct verdict *v, const char *star)
 {
     static const char signs[] = {SIGN_UNSTABLE, SIGN_MISSED, SIGN_UNSAFE};
@@ -144,8 +161,10 @@ const char *marks_legend(struct arena *arena, const struct verdict *v, const cha
     bool *has_sign = arena_array(arena, v->count, sizeof *has_sign);
     for (size_t k = 0; k < sizeof signs; k++) {
         for (uint32_t i = 0; i < v->count; i++)
-            has_sign[i] = marks_have_sign(v, i, signs[k]);
+            has_sign[i] = marks_have_sign(v, i, signs[k]) && sign_of(v, i) == signs[k];
         const char *nouns = list_marks(arena, v, signs[k], has_sign, false);
+        if (signs[k] == SIGN_UNSAFE && marks_whole_row(v))
+            nouns = arena_format(arena, "%s at this or another timeout", nouns);
         if (*nouns != '\0')
             legend = arena_format(arena, "%s%s%c %s", legend, *legend != '\0' ? ", " : "", signs[k],
                                   nouns);

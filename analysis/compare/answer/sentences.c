@@ -10,8 +10,6 @@
 #include "scenarios/language/expression/objective.h"
 #include "scenarios/language/text/ascii.h"
 
-#define ASK_WHY "Ask `conclave why`."
-
 /* "least downtime" */
 static const char *best_value(const struct telling *t)
 {
@@ -26,90 +24,7 @@ static const char *best_value(const struct telling *t)
     return TEXT("%s %s", counts ? "fewest" : "lowest", label);
 }
 
-/* ---- Unsafe variants ------------------------------------------------------------------------- */
-
-/* Fencing stops the writes of a leader with an older term. It cannot tell two leaders of one term
- * apart, and it restores no lost write and no invariant. */
-static bool fencing_helps(const struct telling *t, uint32_t variant)
-{
-    static const enum failure_mark remaining[]
-        = {FAILURE_VIOLATION, FAILURE_LOST_WRITES, FAILURE_DOUBLE_GRANTS};
-    for (uint32_t i = variant; i < t->groups->count; i++) {
-        const struct contender *c = &t->all->all[i];
-        if (t->entrants[i].variant != variant || !t->entrants[i].is_unsafe)
-            continue;
-        const bool has_no_guard = c->traits.knows_guard && c->traits.guard == GUARD_NONE;
-        if (!has_no_guard || c->shares_terms)
-            return false;
-        for (size_t k = 0; k < sizeof remaining / sizeof *remaining; k++)
-            if (marks_runs(t->verdict, i, remaining[k]) > 0)
-                return false;
-    }
-    return true;
-}
-
-/* Says which variants are unsafe and why, if `says_why`; and what would make them safe. */
-static void tell_unsafe(const struct telling *t, bool says_why)
-{
-    struct name_list unsafe = {0}, fenced = {0};
-    bool *has_it = arena_array(t->arena, t->groups->count, sizeof *has_it), hides_it = false;
-    bool cures = false; /* fencing makes some variant safe by design */
-    for (uint32_t i = 0; i < t->groups->count; i++) {
-        has_it[i] = t->entrants[i].is_unsafe;
-        hides_it
-            |= t->standings[i].is_unsafe && !has_it[i] && t->standings[i].shorter != GROUP_NONE;
-        if (!t->standings[i].is_unsafe || t->entrants[i].variant != i)
-            continue;
-        telling_add_name(t, &unsafe, telling_name(t, i, false));
-        if (!fencing_helps(t, i))
-            continue;
-        telling_add_name(t, &fenced, telling_name(t, i, false));
-        cures |= !t->entrants[i].may_share_terms;
-    }
-    if (says_why && unsafe.count > 0)
-        telling_add_detail(
-            t, TEXT("%s %s %s%s.", telling_names(t, unsafe), unsafe.count == 1 ? "has" : "have",
-                    marks_nouns(t->arena, t->verdict, SIGN_UNSAFE, has_it),
-                    hides_it ? ", and a longer timeout may only outlast the faults" : ""));
-    t->verdict->suggests_fencing = fenced.count > 0;
-    const char *pronoun = fenced.count == 1 ? "it" : "them";
-    if (fenced.count > 0)
-        telling_add_detail(
-            t, TEXT("To make %s %s, try --set workload.guard=fencing.",
-                    says_why && fenced.count == unsafe.count ? pronoun : telling_names(t, fenced),
-                    cures ? "safe" : "safer"));
-}
-
-/* Why a variant is not safe by design. */
-static const char *design_gap(const struct telling *t, uint32_t group)
-{
-    return t->entrants[group].needs_guard
-               ? "no guard stops a replaced leader"
-               : "two leaders can get the same term, and then the guard accepts both";
-}
-
-static void tell_out_by_design(const struct telling *t, bool needs_guard)
-{
-    struct name_list out = {0};
-    const char *gap = NULL;
-    for (uint32_t i = 0; i < t->groups->count; i++) {
-        if (t->standings[i].out != OUT_DESIGN || t->entrants[i].needs_guard != needs_guard)
-            continue;
-        telling_add_name(t, &out, telling_name(t, i, false));
-        gap = design_gap(t, i);
-    }
-    if (gap != NULL)
-        telling_add_detail(t, TEXT("%s showed no split brain here, but %s not safe by design: %s.",
-                                   telling_names(t, out), out.count == 1 ? "is" : "are", gap));
-}
-
 /* ---- A choice -------------------------------------------------------------------------------- */
-
-static const char *runs_with(const struct telling *t, uint32_t group, uint64_t some)
-{
-    return TEXT("%s of %s", phrase_count(some).text,
-                phrase_counted(t->groups->groups[group].runs, "run").text);
-}
 
 /* Continues a sentence about a variant with this failure. */
 static const char *predicate_of(const struct telling *t, enum failure_mark mark)
@@ -123,12 +38,14 @@ static const char *predicate_of(const struct telling *t, enum failure_mark mark)
 static const char *about_timeout(const struct telling *t, uint32_t choice)
 {
     const uint32_t shorter = t->standings[choice].shorter;
+    if (shorter == GROUP_NONE && t->standings[choice].varies && t->verdict->has_rates)
+        return "No timeout of the sweep is too short for it, so a shorter one may pass, too.";
     if (shorter == GROUP_NONE || shorter == t->verdict->too_short)
         return NULL;
     const enum failure_mark mark = marks_worst(t->verdict, shorter);
     if (mark == FAILURE_MARK_COUNT)
-        return TEXT("With %s, some runs have no leader.", telling_timeout(t, shorter));
-    return TEXT("With %s, it %s.", telling_timeout(t, shorter), predicate_of(t, mark));
+        return TEXT("With %s, some runs have no leader.", telling_label(t, shorter));
+    return TEXT("With %s, it %s.", telling_label(t, shorter), predicate_of(t, mark));
 }
 
 /* The other variants that were safe. */
@@ -141,15 +58,21 @@ static struct name_list safe_rivals(const struct telling *t, uint32_t choice)
     return names;
 }
 
-/* Whether another variant under the group's condition has no worse exclusion than `most`. */
-static bool has_rival(const struct telling *t, uint32_t group, enum exclusion most)
+/* Whether another variant under the group's condition has an exclusion in this range. */
+static bool has_rival_within(const struct telling *t, uint32_t group, enum exclusion least,
+                             enum exclusion most)
 {
     const struct entrant *own = &t->entrants[group];
     for (uint32_t i = 0; i < t->groups->count; i++)
         if (t->entrants[i].condition == own->condition && t->entrants[i].family != own->family
-            && t->standings[i].out <= most)
+            && t->standings[i].out >= least && t->standings[i].out <= most)
             return true;
     return false;
+}
+
+static bool has_rival(const struct telling *t, uint32_t group, enum exclusion most)
+{
+    return has_rival_within(t, group, OUT_NOT, most);
 }
 
 /* Why the choice beats the variants that were safe; or NULL. */
@@ -160,7 +83,8 @@ static const char *about_rivals(const struct telling *t, uint32_t choice)
         some_fail |= t->standings[i].out > OUT_LONG_TIMEOUT;
     if (has_rival(t, choice, OUT_NOT))
         return TEXT("It has the %s%s.", best_value(t), some_fail ? " of those that pass" : "");
-    if (has_rival(t, choice, OUT_DESIGN) || !has_rival(t, choice, OUT_STAYS_DOWN))
+    if (has_rival_within(t, choice, OUT_DESIGN, OUT_DESIGN)
+        || !has_rival(t, choice, OUT_STAYS_DOWN))
         return NULL;
     if (t->verdict->timeout_key == NULL)
         return "No other variant passes.";
@@ -170,7 +94,7 @@ static const char *about_rivals(const struct telling *t, uint32_t choice)
 static void tell_choice(const struct telling *t, uint32_t choice)
 {
     struct verdict *v = t->verdict;
-    const struct entrant *own = &t->entrants[choice];
+    const struct standing *standing = &t->standings[choice];
     v->sentence = TEXT("Choose %s.", telling_name(t, choice, true));
     if (v->too_short == choice)
         v->sentence = TEXT(
@@ -181,23 +105,25 @@ static void tell_choice(const struct telling *t, uint32_t choice)
     else if (v->failover != NULL)
         v->sentence = TEXT("%s A failover takes %s (median).", v->sentence, v->failover);
     telling_add_detail(t, about_rivals(t, choice));
-    if (!choice_is_safe_by_design(own))
-        telling_add_detail(t,
-                           TEXT("Its safety rests only on these runs: %s.", design_gap(t, choice)));
+    if (v->failover == NULL && standing->varies && !t->all->had_crash)
+        telling_add_detail(t, "To measure the failover time, add a fault such as `crash: leader`.");
     tell_rate_of_choice(t, choice);
     telling_add_detail(t, about_timeout(t, choice));
     const enum failure_mark mark = marks_worst(v, choice);
-    const bool is_told
+    const bool is_of_rate
         = mark == FAILURE_FALSE_FAILOVERS
           && (v->too_short == choice || v->checks.objectives[choice].rate_limit.is_objective);
-    if (mark != FAILURE_MARK_COUNT && !is_told)
-        telling_add_detail(t, TEXT("The choice has %s in %s. " ASK_WHY, mark_words[mark].noun,
-                                   runs_with(t, choice, marks_runs(v, choice, mark))));
+    if (mark != FAILURE_MARK_COUNT && !is_of_rate && !t->entrants[choice].has_everyday_split_brain)
+        telling_add_detail(t, TEXT("The choice has %s in %s. %s", mark_words[mark].noun,
+                                   telling_runs(t, choice, marks_runs(v, choice, mark)),
+                                   telling_ask_why(t, choice)));
     const struct traits *traits = &t->all->all[choice].traits;
     const bool had_stalls = traits->has_hiccups || traits->pauses;
-    if (t->standings[choice].shorter != GROUP_NONE && !had_stalls)
+    if ((standing->varies || v->facts[choice].shows_rate) && !had_stalls)
         telling_add_detail(
-            t, "No pauses were tested: a pause as long as the timeout deposes the leader.");
+            t,
+            "No pauses were tested: one that is nearly as long as the timeout deposes the leader.");
+    tell_risks_of_choice(t, choice);
 }
 
 /* ---- No choice ------------------------------------------------------------------------------- */
@@ -230,14 +156,6 @@ static struct refusal refuse_goals(const struct telling *t, const struct contest
                             "Try other values, or `conclave tune`."};
 }
 
-#define RATE_OBJECTIVE "an objective such as `false_failovers < 1/month`"
-
-/* Whether an objective would test the group's false failovers, and nothing does yet. */
-static bool has_untested_rate(const struct telling *t, uint32_t group)
-{
-    return t->all->all[group].traits.has_everyday_faults && !t->entrants[group].has_rate_limit;
-}
-
 /* One key can vary the timeouts only if all rivals have it. `failure_timeout` does not reach
  * systems and some algorithms. */
 static const char *how_to_equalize(const struct telling *t, uint32_t group)
@@ -251,11 +169,8 @@ static const char *how_to_equalize(const struct telling *t, uint32_t group)
         are_alike &= t->all->all[i].traits.model == own->traits.model;
         owner = owner != NULL ? owner : t->all->all[i].has_own_times;
     }
-    if (are_alike && has_untested_rate(t, group))
-        return "Make the timeouts equal, or vary them with --vary. To see their false failovers, "
-               "add " RATE_OBJECTIVE ".";
     if (are_alike)
-        return "Make the timeouts equal, or vary them with --vary.";
+        return "Add your machines' stalls (`hiccups`), or make the timeouts equal.";
     if (owner == NULL)
         return "Make the timeouts equal with `failure_timeout`, or vary that with --vary.";
     return TEXT("Make the timeouts equal. %s has its own settings for that: see "
@@ -273,16 +188,10 @@ static struct refusal refuse_undisturbed(const struct telling *t, uint32_t group
     const bool is_left = has_rival(t, group, OUT_UNSAFE) && !has_rival(t, group, OUT_NOT);
     const char *only = is_left ? TEXT("only %s passes, but ", name) : "";
     const struct rate *rate = &t->verdict->facts[group].rate;
-    const struct rate_limit limit = t->verdict->checks.objectives[group].rate_limit;
     if (rate->is_undisturbed && rate->single_stall > 0)
         return (struct refusal){
             TEXT("%sthe rate of false failovers counts only what recurs", only),
             TEXT("%s, or ask `conclave tune`.", rate_single_stall_words(t->arena, rate))};
-    if (rate_is_known(rate) && !rate->is_undisturbed)
-        return (struct refusal){TEXT("%sthe sweep has no timeout that is too short for %s", only,
-                                     is_left ? "it" : name),
-                                TEXT("False failovers at %s: %s. Add shorter timeouts.",
-                                     telling_timeout(t, group), rate_words(rate, limit).text)};
     if (t->verdict->facts[group].false_failover_runs > 0)
         return (struct refusal){
             TEXT("no stall disturbed %s, even at %s, and its false failovers follow a failure",
@@ -301,10 +210,7 @@ static struct name_list top_of(const struct telling *t, const struct contest *c,
     for (uint32_t i = c->condition; i < t->groups->count; i++) {
         if (t->entrants[i].condition != c->condition || !t->standings[i].is_top || i == without)
             continue;
-        const char *name = telling_name(t, i, false);
-        telling_add_name(
-            t, &top,
-            t->verdict->timeout_key != NULL ? TEXT("%s (%s)", name, telling_timeout(t, i)) : name);
+        telling_add_name(t, &top, telling_name(t, i, true));
     }
     return top;
 }
@@ -321,13 +227,13 @@ static struct refusal refuse_tie(const struct telling *t, const struct contest *
                                 "Add a fault, such as `crash: leader`."};
     const char *hint = "Take any, or decide by another metric: `conclave compare --prefer METRIC`.";
     const struct table_row *best = &t->table->rows[c->subject];
-    if (best->at_least || best->measurement.is_cut_off)
+    if (t->entrants[c->subject].ruling == RATE_TOO_HIGH)
+        hint = "Each has too many false failovers, so vary the timeout, too, or ask `conclave "
+               "tune`.";
+    else if (best->at_least || best->measurement.is_cut_off)
         hint = "Long times were cut off: let the faults or the runs last longer.";
     else if (t->standings[c->subject].is_open)
         hint = "Add --runs auto.";
-    else if (has_untested_rate(t, c->subject))
-        hint = "Their false failovers can still differ: add " RATE_OBJECTIVE
-               ". Or decide by another metric: `conclave compare --prefer METRIC`.";
     return (struct refusal){TEXT("%s tie", names), hint};
 }
 
@@ -336,18 +242,20 @@ static struct refusal lack_words(const struct telling *t, const struct contest *
 {
     const struct standing *s = &t->standings[c->subject];
     if (c->lack == LACK_LOG)
-        return (struct refusal){"its lost writes are not measured",
-                                "Try --set workload.acknowledged_by=resource."};
+        return (struct refusal){
+            "its lost writes are not measured",
+            "To measure them, " TELLING_SWEEP_AGAIN("workload.acknowledged_by=resource")};
     if (c->lack == LACK_WORKLOAD)
         return (struct refusal){"it has no guard, and no write tested what its paused leader does",
-                                "Add a workload, such as --set workload.interval=1s."};
+                                "Add a workload: " TELLING_SWEEP_AGAIN("workload.interval=1s")};
     if (c->lack == LACK_FAULTS)
         return (struct refusal){"more faults missed it", "Add `wait_for_leader: true`."};
     if (c->lack == LACK_SCENARIO) /* CAVEAT_CONFIGURATION says what to do */
         return (struct refusal){"it was not tested", NULL};
     if (c->lack == LACK_TRANSPORT)
-        return (struct refusal){"packets are lost, and only some variants default to TCP",
-                                "Add --set network.transport=tcp, or datagram."};
+        return (struct refusal){
+            "packets are lost, and only some variants default to TCP",
+            "Name tcp or datagram: " TELLING_SWEEP_AGAIN("network.transport=tcp")};
     const char *faults = telling_join(t, s->was_isolated ? "" : "`isolate: leader`", " and ",
                                       s->was_paused ? "" : "`pause: leader`");
     const char *verbs
@@ -379,7 +287,7 @@ static struct refusal refusal_of(const struct telling *t, const struct contest *
         return (struct refusal){t->standings[c->subject].out == OUT_STAYS_DOWN
                                     ? "every safe variant stays down"
                                     : "no safe variant is highly available in this scenario",
-                                ASK_WHY};
+                                telling_ask_why(t, c->subject)};
     case NO_CHOICE_GOALS:
         return refuse_goals(t, c);
     case NO_CHOICE_SHORT_TIMEOUT:
@@ -433,9 +341,11 @@ static const char *about_stars(const struct telling *t)
         if (c->lack != LACK_NOTHING)
             return TEXT("%s may be unsafe: %s. %s", name, lack_words(t, c).reason,
                         lack_words(t, c).hint);
+        if (t->all->all[c->subject].traits.splits_unavoidably)
+            return TEXT("With %s, " TELLING_UNAVOIDABLE, name);
         if (!choice_is_safe_by_design(e))
             return TEXT("The safety of %s rests only on these runs: %s.", name,
-                        design_gap(t, c->subject));
+                        telling_design_gap(t, c->subject));
     }
     return NULL;
 }
@@ -491,7 +401,7 @@ static void tell_single(const struct telling *t)
         v->sentence = TEXT("%s.", checks_words(t->arena, &v->checks, 1));
     else if (mark != FAILURE_MARK_COUNT)
         v->sentence = TEXT("The cluster %s in %s.", predicate_of(t, mark),
-                           runs_with(t, 0, marks_runs(v, 0, mark)));
+                           telling_runs(t, 0, marks_runs(v, 0, mark)));
     else
         v->sentence = "There is only one variant, so there is nothing to choose.";
 }
@@ -530,14 +440,12 @@ void sentences_answer(struct arena *arena, const struct run_groups *groups,
     bool all_are_unsafe = o->contest_count > 0;
     for (uint32_t i = 0; i < groups->count; i++)
         all_are_unsafe &= o->standings[i].is_unsafe;
-    if (v->obstacle == NULL) {
-        tell_out_by_design(t, true);
-        tell_out_by_design(t, false);
-    }
+    if (v->obstacle == NULL)
+        tell_out_by_design(t);
     if (v->obstacle == NULL && (o->condition_count == 1 || all_are_unsafe))
         tell_unsafe(t, o->condition_count == 1);
     if (v->obstacle == NULL && all_are_unsafe && !v->suggests_fencing)
-        telling_add_detail(t, ASK_WHY);
+        telling_add_detail(t, telling_ask_why(t, o->contests->subject));
     if (counts_goals(&v->checks))
         telling_add_detail(t, TEXT("%s.", checks_words(arena, &v->checks, groups->count)));
 }

@@ -70,3 +70,43 @@ const char *telling_timeout(const struct telling *t, uint32_t group)
 {
     return TEXT("%s", phrase_seconds(t->entrants[group].timeout).text);
 }
+
+const char *telling_label(const struct telling *t, uint32_t group)
+{
+    const struct factor *timeout = factors_find(&t->verdict->factors, t->verdict->timeout_key);
+    if (timeout == NULL || !t->standings[group].varies)
+        return telling_name(t, group, false);
+    if (strcmp(timeout->key, "failure_timeout") == 0)
+        return telling_timeout(t, group);
+    return TEXT("%s=%s", timeout->key, timeout->values[timeout->of_group[group]]);
+}
+
+const char *telling_runs(const struct telling *t, uint32_t group, uint64_t some)
+{
+    return TEXT("%s of %s", phrase_count(some).text,
+                phrase_counted(t->groups->groups[group].runs, "run").text);
+}
+
+static int64_t worst_run_of(const struct contender *c)
+{
+    static const enum score worst_first[]
+        = {SCORE_BROKEN,       SCORE_SPLIT_BRAIN,     SCORE_DOUBLE_GRANTS,
+           SCORE_STALE_WRITES, SCORE_LOST_WRITES,     SCORE_STAYS_DOWN,
+           SCORE_NO_LEADER,    SCORE_FALSE_FAILOVERS, SCORE_FLAPPING};
+    const struct scores *end = c->runs + c->run_count;
+    for (size_t k = 0; k < sizeof worst_first / sizeof *worst_first; k++)
+        for (const struct scores *run = c->runs; run < end; run++)
+            if (run->of[worst_first[k]] > 0)
+                return run->run;
+    for (const struct scores *run = c->runs; run < end && c->sums.storms.runs > 0; run++)
+        if (run->seed == c->sums.storms.seed)
+            return run->run;
+    return c->runs[0].run;
+}
+
+const char *telling_ask_why(const struct telling *t, uint32_t group)
+{
+    if (t->verdict->run_to_explain == 0)
+        t->verdict->run_to_explain = worst_run_of(&t->all->all[group]);
+    return "Ask `conclave why`.";
+}

@@ -20,7 +20,8 @@ static struct rate_limit limit_of(const struct telling *t, uint32_t group)
 /* Whether the answer lets the user take this group: it has a star, or shares the first place. */
 static bool is_offered(const struct telling *t, uint32_t group)
 {
-    return t->standings[group].is_top && t->entrants[group].ruling == RATE_PASSES;
+    return t->standings[group].is_top && t->entrants[group].ruling == RATE_PASSES
+           && t->verdict->facts[group].shows_rate;
 }
 
 /* A longer timeout seldom helps against these, so they do not change the choice. */
@@ -28,7 +29,7 @@ static const char *about_omitted_faults(const struct telling *t)
 {
     uint64_t affected = 0, all = 0;
     unsigned offered = 0;
-    const struct rate *contradicted = NULL;
+    uint32_t contradicted = GROUP_NONE;
     for (uint32_t i = 0; i < t->groups->count; i++) {
         if (!is_offered(t, i))
             continue;
@@ -37,24 +38,23 @@ static const char *about_omitted_faults(const struct telling *t)
         const double days = (double) runs * t->all->all[i].traits.duration / DAY_SECONDS;
         if (rate_is_contradicted(rate_of(t, i), own->count, days)) {
             affected += own->runs;
-            contradicted = rate_of(t, i);
+            contradicted = i;
         }
         all += runs;
         offered++;
     }
     if (affected == 0)
         return NULL;
-    return TEXT("But %s of %s%s also had %s. Ask `conclave why`.", phrase_count(affected).text,
+    return TEXT("But %s of %s%s also had %s. %s", phrase_count(affected).text,
                 phrase_counted(all, "run").text, offered > 1 ? " of the best variants" : "",
-                rate_omission_words(t->arena, contradicted));
+                rate_omission_words(t->arena, rate_of(t, contradicted)),
+                telling_ask_why(t, contradicted));
 }
 
 void tell_doubts_about_rates(const struct telling *t)
 {
     const char *doubt = NULL, *span = NULL;
     double highest = -1;
-    if (!t->verdict->has_rates)
-        return;
     for (uint32_t i = 0; i < t->groups->count; i++) {
         if (!is_offered(t, i))
             continue;
@@ -90,14 +90,22 @@ void tell_rate_of_choice(const struct telling *t, uint32_t choice)
             t, TEXT("The limit is %s. Vary the timeout, too, or ask `conclave tune`.", limit.text));
         return;
     }
-    if (!t->verdict->has_rates || !rate_is_known(rate))
+    if (!rate_is_known(rate) || (rate->is_undisturbed && !t->verdict->facts[choice].shows_rate))
         return;
-    const char *below = shorter == GROUP_NONE
-                            ? "The"
-                            : TEXT("%s has %s; the", telling_timeout(t, shorter),
-                                   rate_words(rate_of(t, shorter), limit_of(t, choice)).text);
+    const bool is_own
+        = shorter != GROUP_NONE && t->entrants[shorter].family == t->entrants[choice].family;
+    const char *below
+        = shorter == GROUP_NONE
+              ? "The"
+              : TEXT("%s has %s%s; the",
+                     is_own ? telling_label(t, shorter) : telling_name(t, shorter, true),
+                     rate_words(rate_of(t, shorter), limit_of(t, choice)).text,
+                     rate_cause_words(rate_of(t, shorter)).text);
     telling_add_detail(t, TEXT("False failovers: %s. %s limit is %s.",
                                rate_words(rate, limit_of(t, choice)).text, below, limit.text));
+    if (t->entrants[choice].ruling == RATE_TOO_LITTLE_COVERED)
+        telling_add_detail(t, TEXT("The limit is not proven: %s.",
+                                   rate_lack_words(t->arena, rate, limit_of(t, choice))));
     tell_doubts_about_rates(t);
 }
 
@@ -148,5 +156,5 @@ struct refusal refuse_uncovered(const struct telling *t, uint32_t group)
              rate_lack_words(t->arena, rate, limit_of(t, group))),
         rate->days > 0
             ? "With a shorter recording or fewer messages, its budget of events suffices."
-            : "Ask `conclave why`."};
+            : telling_ask_why(t, group)};
 }

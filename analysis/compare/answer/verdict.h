@@ -10,7 +10,7 @@
 #include "analysis/verdict/checks.h"
 #include "scenarios/language/text/arena.h"
 
-#define DETAILS_MAX 14u
+#define DETAILS_MAX 20u
 
 enum caveat { /* in the order of their lines below the table */
               CAVEAT_STORED_TEXT,
@@ -49,6 +49,7 @@ struct variant_facts {
     uint64_t double_grant_runs, flapping_runs;
     uint64_t false_failover_runs; /* where a rate decides: all runs if that is too high, else 0 */
     struct rate rate;             /* unknown unless the answer or an objective needs it */
+    bool shows_rate;              /* in the place of its runs with a false failover */
     bool counts_lost_writes;
     enum defect defect;
     uint64_t idle_runs; /* see untested_idle_runs() */
@@ -61,11 +62,13 @@ struct verdict {
     struct outcome outcome;
     const char *metric;      /* the name of the metric that decides */
     const char *timeout_key; /* the varied key that sets the timeout; or NULL */
-    bool has_rates;          /* the timeout varies, and something disturbs the cluster */
-    uint32_t too_short;   /* the group whose false failovers the answer is about; or GROUP_NONE */
-    const char *example;  /* the command that shows one of them; or NULL */
-    const char *obstacle; /* why the runs cannot be compared, as a clause; or NULL */
-    const char *failover; /* the median of the choice, such as "2.31 s"; or NULL */
+    bool has_rates;          /* all groups show their rate, as far as they have one */
+    uint32_t too_short;     /* the group whose false failovers the answer is about; or GROUP_NONE */
+    const char *example;    /* the command that shows one of them; or NULL */
+    int64_t run_to_explain; /* about which the answer says to ask `why`; or 0 */
+    const char *why_command; /* that does so; or NULL */
+    const char *obstacle;    /* why the runs cannot be compared, as a clause; or NULL */
+    const char *failover;    /* the median of the choice, such as "2.31 s"; or NULL */
 
     /* The answer has these parts, in this order. All are plain texts with code in backquotes. */
     const char *sentence; /* "Choose …", "No choice: …" or "Best of those that pass: …" */

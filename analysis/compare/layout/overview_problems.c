@@ -71,8 +71,13 @@ static void describe_false_failovers(const struct overview *o, uint32_t group,
                                      struct overview_cell *cell)
 {
     const struct rate *rate = &o->verdict->facts[group].rate;
-    if (!o->verdict->has_rates || !rate_is_known(rate))
+    if (!o->verdict->facts[group].shows_rate) {
+        /* Beside a rate, "none" would claim more than these runs show. */
+        for (uint32_t i = 0; i < o->row_count && !cell->is_problem; i++)
+            if (o->verdict->facts[i].shows_rate)
+                *cell = (struct overview_cell){"-", .order = (double) NAN};
         return;
+    }
     cell->value = arena_format(o->arena, "%s",
                                rate_cell(rate, o->verdict->checks.objectives[0].rate_limit).text);
     cell->order = rate->per_day.value;

@@ -358,6 +358,8 @@ static void write_example(FILE *out, const struct overview *o, enum grid_form fo
 {
     if (o->verdict->example != NULL && form == GRID_AS_TEXT)
         fprintf(out, "See one: %s\n", o->verdict->example);
+    if (o->verdict->why_command != NULL && form == GRID_AS_TEXT)
+        fprintf(out, "Ask why: %s\n", o->verdict->why_command);
 }
 
 void overview_write(FILE *out, const struct overview *whole, enum grid_form form)

@@ -7,6 +7,7 @@
 #include "analysis/base/progress.h"
 #include "analysis/base/shell.h"
 #include "analysis/base/text.h"
+#include "analysis/rate/everyday.h"
 #include "analysis/run/screen.h"
 #include "analysis/search/sweep/check_lines.h"
 #include "analysis/search/sweep/evaluation.h"
@@ -185,14 +186,15 @@ static void print_text(struct sweep *s, const struct evaluation *evaluation, boo
 }
 
 /* Then the evaluation estimates the rates of false failovers, and stores them. */
-static bool varies_timeout(const struct plan *plan)
+static bool needs_rates(const struct plan *plan)
 {
     for (unsigned v = 1; v < plan->variant_count && plan->shard_count == 1; v++) {
         const struct scenario *own = plan->scenarios[v];
         unsigned first = 0;
         while (plan->scenarios[first]->algorithm != own->algorithm)
             first++;
-        if (times_election_timeout(plan->scenarios[first]) != times_election_timeout(own))
+        if (times_election_timeout(plan->scenarios[first]) != times_election_timeout(own)
+            || !scenario_is_calm(own) || !scenario_is_calm(plan->scenarios[0]))
             return true;
     }
     return false;
@@ -200,7 +202,7 @@ static bool varies_timeout(const struct plan *plan)
 
 static bool needs_evaluation(struct sweep *s)
 {
-    if (varies_timeout(s->plan))
+    if (needs_rates(s->plan))
         return true;
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         if (scenario_objectives(&s->arena, s->plan->scenarios[v]).count > 0)

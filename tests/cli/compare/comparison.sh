@@ -100,7 +100,7 @@ inside elections.svg omits 'election storm'
 
 # ---- Earlier releases did not measure everything ----
 ends_with 0 compare "$root/tests/data/databases/0.5.0/sweep.db"
-matches '^  true, 0% loss .* n/a +n/a +none$'
+matches '^  true, 0% loss .* n/a +n/a +none +none$'
 says 'n/a: the version that made these runs did not measure this'
 
 # ---- Steps can pass despite split brain ----

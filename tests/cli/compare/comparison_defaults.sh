@@ -18,7 +18,7 @@ matches '^  variant +downtime ' '^  raft +0 s ' '^  bully +0 s '
 # The guards are named if they differ, and only then.
 pause=(calm.yaml --set 'faults=[{at: 5s, for: 5s, isolate: leader}]' --vary 'algorithm=raft,bully' --runs 2 --replace --db guard.db)
 ends_with 0 sweep "${pause[@]}"
-says 'To make it safer, try --set workload.guard=fencing.'
+says 'To make it safer, sweep again with --set workload.guard=fencing --replace.'
 ends_with 0 plot guard.db -o guard.gp
 says 'quorum for Raft'
 ends_with 0 sweep "${pause[@]}" --set workload.guard=none

@@ -63,7 +63,7 @@ sweep crash 20 --vary algorithm=raft,lease --set cluster.nodes=9
 says 'lease ties with raft'
 flaky=(--set 'faults=[{at: 2s..3s, every: 1m, isolate: follower, for: 3s}, {at: 9s, crash: leader}]' --vary 'raft.pre_vote=false,true')
 sweep crash 10 "${flaky[@]}" --vary failure_timeout=150ms,300ms
-says 'only raft.pre_vote=true passes'
+chooses 'raft.pre_vote=true, failure_timeout=150ms'
 sweep crash 10 "${flaky[@]}" --vary failure_timeout=100ms,400ms,800ms --set 'hiccups=[{pause: all, every: 2s, for: 200ms}]'
 says 'No timeout of raft.pre_vote=false passes'
 sweep crash 20 --vary failure_timeout=100ms,1s --vary network.latency=1ms,80ms

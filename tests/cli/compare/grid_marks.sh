@@ -17,7 +17,7 @@ faults:
 END
 ends_with 0 sweep lock.yaml --vary workload.new_leader=waits,grants --runs 4
 runs_with() { sqlite3 lock.db "SELECT count(*) FROM metric WHERE name = '$1' AND value > 0"; }
-matches ' double +stale +false$' '^  waits .* none +none +4/4$' \
+matches ' double +stale +false$' '^  waits .* none +none +[0-9]+/month$' \
     "^  grants .* $(runs_with double_grants)/4 +$(runs_with stale_lock_writes)/4 +4/4\$"
 ends_with 0 compare lock.db --format latex
 says 'Two clients held the lock at once.' 'Stale writes were accepted.'

@@ -79,10 +79,10 @@ is no_choice '' && says 'Choose lease.'
 sweep ranges.db --vary 'raft.election_timeout=500ms..1s,2s..20s,3s..4s' --runs 30
 is choice raft.election_timeout=3s..4s
 says 'conclave why' && omits 'no leader'
-for wide in 2s..20s 2s..5s; do
-    sweep ranges.db --vary "raft.election_timeout=$wide,3s..4s" --runs 30
-    is no_choice undisturbed && says 'Add shorter timeouts'
-done
+sweep ranges.db --vary 'raft.election_timeout=2s..20s,3s..4s' --runs 30
+is choice raft.election_timeout=3s..4s && says 'a shorter one may pass'
+sweep ranges.db --vary 'raft.election_timeout=2s..5s,3s..4s' --runs 30
+is no_choice tie
 for upper in 8s 4s; do
     sweep ranges.db --vary "raft.election_timeout=500ms..$upper,2s..4s"
     is choice raft.election_timeout=2s..4s
@@ -104,23 +104,14 @@ ends_with 0 run s.yaml --set 'expect=[false_failovers == 0]' --set 'hiccups.0.ev
 ends_with 1 run s.yaml "${daily[@]}" --set 'hiccups=[]' --runs 1
 says 'not tested'
 
-# ---- Only an objective tests the rates of named variants and of a tie, and the answer says so ----
-echo '{extends: s.yaml, variants: [{name: a, set: {failure_timeout: 1s}}, {name: b, set: {failure_timeout: 2s}},
-    {name: c, set: {failure_timeout: 4s}}]}' >named.yaml
-monthly=(--set 'objectives=[false_failovers < 1/month]')
-ends_with 0 sweep named.yaml --runs 20 --json
-is no_choice undisturbed && says 'false_failovers < 1/month'
-ends_with 1 sweep named.yaml --runs 20 --json --replace "${monthly[@]}"
-holds "j ->> '\$.variants[0].objectives[0].verdict' = 'failed' AND j ->> '\$.variants[1].objectives[0].verdict' = 'passed'"
+# ---- A tie remains if both rates pass, or if there is no estimate ----
 tied=(--vary 'raft.stop_transfers=true,false' --set failure_timeout=2s)
 sweep tie.db "${tied[@]}"
-is no_choice tie && says 'false_failovers < 1/month'
-sweep tie.db "${tied[@]}" "${monthly[@]}"
-is no_choice tie && says 'Take any'
-sweep tie.db "${tied[@]}" --set 'hiccups=[]' --set 'faults=[{every: 30s, for: 100ms, pause: leader}, {at: 1m, crash: leader}]'
-is no_choice tie && says 'false_failovers < 1/month'
-ends_with 0 sweep drawn.yaml --runs 3 --db drawn_tie.db --json "${tied[@]}" # it has no estimate
-is no_choice tie && says 'Take any'
+is no_choice tie && is 'variants[0].false_failovers_per_day.value' 0 && is 'variants[1].false_failovers_per_day.value' 0
+sweep tie.db "${tied[@]}" --set 'objectives=[false_failovers < 1/month]'
+is no_choice tie
+ends_with 0 sweep drawn.yaml --runs 3 --db drawn_tie.db --json "${tied[@]}"
+is no_choice tie && is 'variants[0].false_failovers_per_day' ''
 
 # ---- An example adds a stall only if that causes the election ----
 cat >frequent.yaml <<'YAML'

@@ -52,10 +52,12 @@ static struct entrant *add_empty(void)
                                    i,
                                    i,
                                    i,
+                                   .design = i,
                                    .timeout = 1,
                                    .longest_timeout = 1,
                                    .is_decided = true,
                                    .ruling = RATE_PASSES,
+                                   .is_undisturbed = true,
                                    .writes = true,
                                    .has_value = true,
                                    .counts_lost_writes = true};
@@ -143,7 +145,7 @@ Test(verdict, storms_exclude_a_variant_only_beside_a_calm_one)
     add(1)->has_storms = true;
     struct entrant *other = add(2);
     cr_expect_eq(decided().choice, 1);
-    other->flaps = true;
+    other->has_storms = true;
     cr_expect_eq(decided().choice, 0);
 }
 
@@ -227,6 +229,69 @@ Test(verdict, a_range_that_begins_later_but_ends_earlier_can_be_the_one_that_is_
     cr_expect_eq(decided().standings[0].shorter, 1);
 }
 
+Test(verdict, a_rate_under_the_limit_outweighs_less_downtime_at_equal_timeouts)
+{
+    add(1)->ruling = RATE_TOO_HIGH;
+    struct entrant *other = add(2);
+    cr_expect_eq(decided().choice, 1);
+    other->ruling = RATE_TOO_HIGH;
+    cr_expect_eq(decided().choice, 0);
+    entrants[0].per_day = 10 * (other->per_day = 1);
+    cr_expect_eq(decided().choice, 1);
+    other->timeout = 2;
+    cr_expect_eq(decided().no_choice, NO_CHOICE_SHORT_TIMEOUT);
+}
+
+Test(verdict, safety_by_design_comes_before_storms_and_storms_before_the_rate)
+{
+    struct entrant *first = add(3), *second = add(2);
+    add(1)->may_share_terms = true;
+    first->has_storms = second->has_storms = true;
+    cr_expect_eq(decided().choice, 1);
+    first->has_storms = false;
+    first->ruling = RATE_TOO_HIGH;
+    cr_expect_eq(decided().choice, 0);
+}
+
+Test(verdict, only_a_possible_winner_gets_an_estimate)
+{
+    struct entrant *best = add(1), *second = add(2), *unsafe = add(0.5);
+    unsafe->is_unsafe = true;
+    best->is_decided = second->is_decided = unsafe->is_decided = false;
+    best->ruling = second->ruling = RATE_UNKNOWN;
+    (void) decided();
+    cr_expect_eq(choice_next_ruling(&arena, entrants, &table), 0);
+    best->is_decided = true;
+    best->ruling = RATE_PASSES;
+    cr_expect_eq(choice_next_ruling(&arena, entrants, &table), GROUP_NONE);
+    best->ruling = RATE_TOO_HIGH;
+    cr_expect_eq(choice_next_ruling(&arena, entrants, &table), 1);
+}
+
+Test(verdict, everyday_split_brain_is_chosen_only_with_a_rate_that_passes)
+{
+    struct entrant *vrrp = add(1);
+    add(2)->is_unsafe = true;
+    vrrp->has_everyday_split_brain = true;
+    cr_expect_eq(decided().choice, 0);
+    vrrp->ruling = RATE_TOO_HIGH;
+    cr_expect_eq(decided().no_choice, NO_CHOICE_SHORT_TIMEOUT);
+}
+
+Test(verdict, a_longer_timeout_does_not_win_by_outlasting_a_fault)
+{
+    struct entrant *raft = add(2);
+    raft->is_undisturbed = false;
+    add_timeout(raft, 15, 0.1);
+    cr_expect_eq(decided().choice, 0);
+}
+
+Test(verdict, the_downtime_decides_between_ranges_with_the_same_lower_end)
+{
+    add_timeout(add(3), 1, 2)->longest_timeout = 2;
+    cr_expect_eq(decided().choice, 1);
+}
+
 Test(verdict, the_shortest_timeout_does_not_win_if_nothing_disturbed_it)
 {
     add_timeout(add(1), 2, 2);
@@ -255,11 +320,11 @@ Test(verdict, a_variant_that_is_not_safe_by_design_wins_only_if_no_safe_one_pass
     cr_expect_eq(decided().choice, 0);
 }
 
-Test(verdict, an_untested_variant_does_not_beat_the_same_algorithm_with_a_guard)
+Test(verdict, an_untested_variant_loses_to_one_with_a_guard)
 {
     add(1)->needs_guard = true;
-    add(2)->algorithm = 0;
-    cr_expect_eq(decided().no_choice, NO_CHOICE_UNTESTED);
+    add(2);
+    cr_expect_eq(decided().choice, 1);
 }
 
 Test(verdict, a_shorter_timeout_denies_the_choice_only_to_a_variant_that_fails_over)
