@@ -440,14 +440,19 @@ static void conclude(const struct regression *r, const struct regression_variant
         regression_decide(f, SHIFT_SAME, "it loses less than 1 % of the timeout");
 }
 
-static void conclude_all(struct regression *r)
+static bool conclude_all(struct regression *r, struct failure *failure)
 {
-    for (uint32_t i = 0; i < r->variant_count; i++)
-        for (unsigned k = 0; k < r->variants[i].metric_count; k++) {
-            conclude(r, &r->variants[i], &r->variants[i].metrics[k]);
-            r->shifts[r->variants[i].metrics[k].shift]++;
-            r->excused += r->variants[i].metrics[k].is_excused;
+    for (struct regression_variant *v = r->variants; v < r->variants + r->variant_count; v++) {
+        for (unsigned k = 0; k < v->metric_count; k++)
+            conclude(r, v, &v->metrics[k]);
+        if (!regression_judge_rate(r, v, failure))
+            return false;
+        for (unsigned k = 0; k < v->metric_count; k++) {
+            r->shifts[v->metrics[k].shift]++;
+            r->excused += v->metrics[k].is_excused;
         }
+    }
+    return true;
 }
 
 static bool note_runs(struct regression *r, struct regression_variant *v, struct failure *failure)
@@ -502,10 +507,7 @@ bool regression_read(struct regression *r, const struct regression_request *requ
         if (r->groups[side].count == 0)
             return failure_set_user(failure, "%s: the database has no runs", request->paths[side]);
     }
-    if (!regression_match(r, failure) || !judge_all(r, failure))
-        return false;
-    conclude_all(r);
-    return true;
+    return regression_match(r, failure) && judge_all(r, failure) && conclude_all(r, failure);
 }
 
 struct checks regression_checks(const struct regression *r, struct check_rules rules,

@@ -1,19 +1,21 @@
 /* Compares new runs with old ones: what got better, and what got worse? match.c pairs the variants,
  * changes.c lists their changed settings, trial.c checks that they met the same trial, and
- * regression.c and shares.c judge them. */
+ * regression.c, shares.c and rates.c judge them. */
 #ifndef CONCLAVE_COMPARE_REGRESSION_H
 #define CONCLAVE_COMPARE_REGRESSION_H
 
 #include "analysis/base/junit.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text_list.h"
+#include "analysis/rate/rule.h"
 #include "analysis/verdict/checks.h"
 #include "scenarios/language/text/arena.h"
 #include "sim/metrics.h"
 
 #define REGRESSION_TOLERANCE 0.1
 #define REGRESSION_FAILOVER "failover_time.p50"
-#define REGRESSION_CHANGES_MAX 8u /* in one list of the text; JSON has all */
+#define REGRESSION_RATE "false_failovers_per_day" /* the estimate; no stored metric */
+#define REGRESSION_CHANGES_MAX 8u                 /* in one list of the text; JSON has all */
 #define REGRESSION_MORE_CHANGES "Changed: %zu more; --json lists all."
 
 enum regression_side { SIDE_OLD, SIDE_NEW, SIDE_COUNT };
@@ -26,6 +28,7 @@ struct regression_request {
     double tolerance;      /* a share of the old value */
     bool is_warned;        /* --strict has found a warning about the new file */
     bool is_at_limit;      /* the limit of events allows no more runs */
+    struct rate_work rate_work;
     /* If the databases hold fresh runs of two files: these, and the settings of the new one. */
     const char *files[SIDE_COUNT];
     struct text_list set;
@@ -50,9 +53,11 @@ struct regression_metric {
     bool is_share;              /* of the runs; not a stored metric */
     /* Of an objective: its verdicts, which know the period of a rate. The old one can be NULL. */
     const struct objective_verdict *objectives[SIDE_COUNT];
-    bool is_of_expectation;     /* the share of runs that fail one */
-    bool is_after_end;          /* the share of runs that are unsafe by the end of their tail */
-    const char *problem;        /* of a share: the safety problem of these runs; or NULL */
+    const struct rate *rates[SIDE_COUNT]; /* of REGRESSION_RATE; the databases own them */
+    struct rate_limit rate_limit;         /* the same */
+    bool is_of_expectation;               /* the share of runs that fail one */
+    bool is_after_end;   /* the share of runs that are unsafe by the end of their tail */
+    const char *problem; /* of a share: the safety problem of these runs; or NULL */
     /* The share of runs that end in an outage. The test has compared `lengths` instead: the mean of
      * each run's longest outage, simulated to its end. */
     bool is_by_length;
@@ -63,8 +68,8 @@ struct regression_metric {
     /* It is not compared, but fails no test: it may only seem better, or the old cluster did not
      * work, and the new one does. */
     bool is_excused;
-    const char *reason;   /* of the shift, if the values do not show it; or NULL */
-    int64_t worst_run;    /* of the new database; or 0 */
+    const char *reason; /* of the shift, if the values do not show it; or NULL */
+    int64_t worst_run;  /* of the new database; or 0 */
 };
 
 /* A variant's runs in one database. */
@@ -171,6 +176,10 @@ void regression_test(const struct regression *r, struct regression_metric *f,
                      const struct measurement *new, const struct measurement *old);
 /* Adds the shares of runs to the metrics of all variants, and sets `is_biased`. */
 bool regression_judge_shares(struct regression *r, struct failure *failure);
+/* After all other metrics are judged: adds REGRESSION_RATE if it has crossed the limit or risen
+ * above it, and excuses the outages that its repair costs. */
+bool regression_judge_rate(struct regression *r, struct regression_variant *v,
+                           struct failure *failure);
 /* The variant's runs on one side; NULL if that database lacks the variant. */
 const struct contender *regression_contender(const struct regression *r,
                                              const struct regression_variant *v, unsigned side);

@@ -38,7 +38,10 @@ const char *regression_repeat(const struct regression *r, const struct regressio
     shell_put_path(words, file != NULL ? file : r->request.paths[SIDE_NEW]);
     if (file == NULL)
         fprintf(words, " %" PRId64, run);
-    for (size_t i = 0; file != NULL && i < c->run_count; i++)
+    const bool is_rate = f->rates[SIDE_NEW] != NULL; /* which no single run shows */
+    if (is_rate && !f->rate_limit.is_objective)
+        fputs(" --set 'objectives=[false_failovers < 1/month]'", words);
+    for (size_t i = 0; file != NULL && !is_rate && i < c->run_count; i++)
         if (c->runs[i].run == run)
             fprintf(words, " --seed %" PRIu64, c->runs[i].seed);
     if (file != NULL && *variant != '\0') {

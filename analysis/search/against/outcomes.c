@@ -82,6 +82,20 @@ static void judge_case(struct suite_outcomes *s, struct outcome_row *row,
                                                     row->label, .value = words});
 }
 
+/* The table shows the slower failover, but not what it has bought. `rate` can be NULL. */
+static void note_repair(struct suite_outcomes *s, const char *label,
+                        const struct regression_metric *rate)
+{
+    if (rate != NULL && rate->shift == SHIFT_BETTER)
+        check_list_add(
+            &s->reasons,
+            (struct check_line){
+                MARK_NOTE, label,
+                .value = arena_format(s->arena, "false failovers went from %s to %s (%s)",
+                                      regression_value_text(rate, SIDE_OLD).text,
+                                      regression_value_text(rate, SIDE_NEW).text, rate->reason)});
+}
+
 /* The cases of a metric carry the variant's label, and the others the name of its group. */
 static bool is_of_variant(const struct junit_case *c, const struct run_groups *groups,
                           const struct regression *r, uint32_t variant)
@@ -132,6 +146,7 @@ void outcomes_judge(struct suite_outcomes *s, struct test_outcome *test,
              c != NULL && c < cases->cases + cases->count; c++)
             if (c->failure != NULL && is_of_variant(c, groups, r, i))
                 judge_case(s, &row, v, c);
+        note_repair(s, row.label, metric_named_in(v, REGRESSION_RATE));
         ARRAY_APPEND(s->arena, test->rows, test->row_count, row);
         if (row.result > test->result)
             test->result = row.result;

@@ -194,7 +194,11 @@ static enum exit_status run_both(struct pair *p)
     struct sweep *old = &p->sides[SIDE_OLD].sweep, *new = &p->sides[SIDE_NEW].sweep;
     const bool is_sequential = new->request->is_sequential;
     const uint64_t most = series_events_max(&new->series);
-    for (uint64_t seeds = is_sequential ? 1 : new->plan->seed_count;;) {
+    uint64_t first = 1; /* each step commits and opens both databases */
+    while (2 * first <= p->own_runs)
+        first *= 2;
+    p->request.rate_work = (struct rate_work){new->request->pool.jobs, .is_quiet = true};
+    for (uint64_t seeds = is_sequential ? first : new->plan->seed_count;;) {
         enum exit_status status = extend(old, seeds);
         if (status == EXIT_WELL)
             status = extend(new, seeds);
