@@ -130,15 +130,22 @@ static struct adjustment adjustment_to_value(struct advice_table *t,
                                .is_default = size == range->standard};
 }
 
+/* 0 if the scenario refuses the adjustment. */
+static sim_ns timeout_with(const struct advice_table *t, const struct adjustment *adjustment)
+{
+    struct scenario *s = change_apply(t->bench.scenario, &adjustment->fix.changes);
+    const sim_ns timeout = s != NULL ? times_timeout(s) : 0;
+    scenario_free(s);
+    return timeout;
+}
+
 /* Whether the adjustment makes the timeout shorter than both the present settings and the
  * reference. */
 static bool shortens_timeout(const struct advice_table *t, const struct adjustment *adjustment)
 {
-    struct scenario *s = change_apply(t->bench.scenario, &adjustment->fix.changes);
-    const bool shortens = s != NULL && times_timeout(s) < t->present->pace.timeout
-                          && times_timeout(s) < t->reference->pace.timeout;
-    scenario_free(s);
-    return shortens;
+    const sim_ns timeout = timeout_with(t, adjustment);
+    return timeout > 0 && timeout < t->present->pace.timeout
+           && timeout < t->reference->pace.timeout;
 }
 
 static void add_range(struct advice_table *t, const struct value_range *range, double low,
@@ -153,24 +160,12 @@ static void add_range(struct advice_table *t, const struct value_range *range, d
     }
 }
 
-/* The most that a fault with an end can last. A recording counts as unbounded. */
-static double longest_fault(const struct scenario *s)
-{
-    double longest = 0;
-    for (uint32_t i = 0; i < s->fault_count; i++)
-        longest = fmax(longest, s->faults[i].has_for ? (double) s->faults[i].lasting.max : 0);
-    for (const struct hiccup_source *h = s->hiccups; h != NULL && h < s->hiccups + s->hiccup_count;
-         h++)
-        longest = h->recording != NULL ? (double) INFINITY
-                                       : fmax(longest, (double) h->fault.lasting.max);
-    return longest;
-}
-
 static void add_main_range(struct advice_table *t, struct reach reach)
 {
     const struct value_ranges *l = &t->bench.ranges;
     const struct value_range *main = &l->all[0];
-    double low = reach.is_short ? main->low / MUCH : rates_lowest_timeout(t), high = main->high;
+    double low = reach.is_short ? main->low / (MUCH * MUCH) : rates_lowest_timeout(t),
+           high = main->high;
     if (!reach.is_shorter && !value_ranges_is_absurd(l, main->present))
         low = main->present;
     /* A timeout that is off tolerates every stall, so --ride-out only fails once it is on. */
@@ -178,16 +173,24 @@ static void add_main_range(struct advice_table *t, struct reach reach)
         high = MUCH * fmax(high, MUCH * (double) t->request.stall / l->unit_time);
     if (l->has_stalls)
         high = fmax(high, MUCH * main->present);
-    if (reach.outlasts_stalls) {
-        const double longest = longest_fault(t->bench.scenario) / l->unit_time;
-        high = fmax(high, MUCH * MUCH * fmin(fmax(main->high, main->present), longest));
-    }
+    if (reach.outlasts_stalls)
+        high = fmax(high, MUCH * MUCH * fmax(main->high, main->present));
     add_adjustment(t, adjustment_to_value(t, main, l->start));
     const size_t first = t->adjustment_count;
     const double against_storm = reach.has_storm ? MUCH * fmax(main->high, main->present) : 0;
     add_range(t, main, low, fmax(high, against_storm), true);
     for (size_t i = first; i < t->adjustment_count; i++)
         t->adjustments[i].is_for_storm = t->adjustments[i].size > high;
+}
+
+/* The timeout can also be a count of heartbeats, and with lost datagrams only that count helps. */
+static double highest_value(struct advice_table *t, const struct value_range *range)
+{
+    if (!t->bench.ranges.fails_rate || range->share_high > 0 || range->high == 0)
+        return range->high;
+    const double beyond = MUCH * fmax(range->high, range->present);
+    const struct adjustment longest = adjustment_to_value(t, range, beyond);
+    return timeout_with(t, &longest) > t->present->pace.timeout ? beyond : range->high;
 }
 
 /* Aim: runs cannot show that real machines allow a shorter timeout, or that users bear a much
@@ -205,7 +208,7 @@ void adjustments_add_values(struct advice_table *t, struct reach reach)
         else if (one == l->all)
             add_main_range(t, reach);
         else
-            add_range(t, one, one->low, one->high, reach.is_shorter);
+            add_range(t, one, one->low, highest_value(t, one), reach.is_shorter);
     }
 }
 

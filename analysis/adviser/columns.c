@@ -252,6 +252,7 @@ static struct scenario *column_scenario(const struct column *column, const struc
         s->fault_count = s->hiccup_count = s->chaos.faults = 0;
     const bool is_whole = bench->duration == bench->scenario->duration;
     s->duration = v->is_frequent && is_whole ? frequent_duration(bench->scenario) : bench->duration;
+    s->duration += job->scenario->duration - bench->scenario->duration; /* of a control */
     if (v->stretch > 1)
         s->duration
             = stretched_duration(bench->scenario, s->duration, v->stretch, job->pace->timeout);

@@ -2,6 +2,7 @@
 #include <math.h>
 
 #include "analysis/adviser/candidates.h"
+#include "analysis/adviser/rates.h"
 #include "analysis/adviser/thresholds.h"
 #include "analysis/adviser/words_parts.h"
 #include "scenarios/language/systems/translation.h"
@@ -32,7 +33,7 @@ static const char *new_problems(struct advice_table *t, const struct candidate *
             || rule_is_new(t, before, column, symptom))
             continue;
         if (column == COLUMN_RATE) {
-            list = words_join(t, list, "; ", words_of_rate(t, candidate));
+            list = words_join(t, list, "; ", words_of_high_rate(t, candidate));
             continue;
         }
         const struct phrase runs = count_words(t, candidate, column, symptom);
@@ -97,12 +98,16 @@ static const char *grown_leader_changes(struct advice_table *t, const struct can
                         phrase_number(was).text, phrase_number(is).text);
 }
 
-/* The table shows each failover, but one that has become far longer must not hide there. */
+/* The table shows each failover, but one that has become far longer must not hide there. It is also
+ * what a lower rate costs, even if the scenario has no failure. */
 static const char *grown_failover(struct advice_table *t, const struct candidate *candidate,
                                   const struct candidate *before)
 {
     const double is = candidate_failover(candidate), was = candidate_failover(before);
-    if (!isfinite(is) || !(is > MUCH * was && is - was > LONG_TIME / 1e9))
+    const bool is_far_longer = is > MUCH * was && is - was > LONG_TIME / 1e9;
+    const bool is_price_of_rate
+        = candidate == t->choice && is > COST_FACTOR * was && rates_are_fixed(t);
+    if (!isfinite(is) || !(is_far_longer || is_price_of_rate))
         return "";
     return arena_format(&t->arena, "a failover takes %s instead of %s",
                         phrase_estimate(is, ROUND_NEAREST).text,

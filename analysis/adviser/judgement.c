@@ -1,4 +1,5 @@
 /* The one answer to "did this change help?". Labels, JSON keys and vetoes are mappings of it. */
+#include "analysis/adviser/rates.h"
 #include "analysis/adviser/rule_parts.h"
 #include "analysis/adviser/thresholds.h"
 #include "sim/assert.h"
@@ -20,7 +21,8 @@ static bool is_asked_of_scenario(const struct advice_table *t, const struct find
 
 static bool needs_margin(const struct advice_table *t, const struct finding *f)
 {
-    return is_asked_of_scenario(t, f) && !grows_with_faults(t, f);
+    return is_asked_of_scenario(t, f) && !grows_with_faults(t, f)
+           && !rates_judge_symptom(t, f->symptom);
 }
 
 /* The user also learns of a goal that can have no margin, although it does not decide the fix. */
@@ -56,7 +58,8 @@ bool rule_counts_meanwhile(const struct advice_table *t, const struct candidate 
                               && candidate_cell(candidate, COLUMN_MEANWHILE)
                                      ->problems.of[PROBLEM_LOST_WRITES]
                                      .by_design;
-    return !is_by_design && !fails(t, t->reference, COLUMN_CRASH, symptom);
+    return !is_by_design && !rates_judge_symptom(t, symptom)
+           && !fails(t, t->reference, COLUMN_CRASH, symptom);
 }
 
 /* The worst symptom that the candidate removes only because the scenario ends early; or NULL. */

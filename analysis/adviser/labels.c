@@ -84,12 +84,14 @@ static bool removes_worst(const struct advice_table *t, const struct candidate_j
 }
 
 /* Aim: never call a problem fixed that is not. A goal and a split brain in the scenario must be
- * gone. Outages may remain beside the fix of a worse problem; else they must be clearly shorter. */
+ * gone. Outages may remain beside the fix of a worse problem or of the rate; else they must be
+ * clearly shorter. */
 uint64_t rule_unmet(const struct advice_table *t)
 {
     const struct candidate_judgement j = rule_judge(t, t->choice);
     const uint64_t asked = rule_findings(t, STANDING_ASKED);
-    const bool outages_may_remain = removes_worst(t, &j) || trades_time_for_elections(t, &j);
+    const bool outages_may_remain
+        = removes_worst(t, &j) || trades_time_for_elections(t, &j) || rates_are_fixed(t);
     /* The findings begin with the worst one. Beside its fix, the rate may remain too high. */
     const bool is_about_elections
         = asked != 0 && symptom_of(t, &t->findings[__builtin_ctzll(asked)])->rank == RANK_ELECTIONS;
@@ -176,7 +178,8 @@ static bool is_trade(const struct advice_table *t)
         tolerates_less
             |= !t->columns[column].is_double && (j.new_in[symptom] & COLUMN_BIT(column)) != 0;
     }
-    const bool is_time_justified = pays_by_own_cost(t) || restores_bound(t, &j);
+    const bool is_time_justified
+        = rates_are_fixed(t) || pays_by_own_cost(t) || restores_bound(t, &j);
     return (tolerates_less && !is_down) || (trades_time_for_elections(t, &j) && !is_time_justified);
 }
 

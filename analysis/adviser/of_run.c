@@ -181,7 +181,8 @@ static bool is_about_rate(const struct run_advice *a)
 {
     const bool is_harmless
         = a->mark == TOPIC_COUNT || a->mark == TOPIC_LEADER_CHANGES || a->mark == TOPIC_DOWNTIME;
-    return a->has_false_failover && is_harmless
+    const bool is_everyday = a->mark == TOPIC_SPLIT_BRAIN && a->table.everyday_problems != 0;
+    return a->has_false_failover && (is_harmless || is_everyday)
            && candidate_fails_rate(&a->table, a->table.present);
 }
 
@@ -219,10 +220,10 @@ static bool removes_problem_of_run(const struct run_advice *a)
 {
     const struct cell *with = candidate_cell(a->table.choice, COLUMN_WRITTEN);
     const struct cell *now = candidate_cell(a->table.present, COLUMN_WRITTEN);
-    if (a->mark != TOPIC_COUNT)
-        return with->marks[a->mark] == 0 && !has_rare_mark(a);
     if (is_about_rate(a))
         return candidate_has_ruling(&a->table, a->table.choice, RATE_PASSES);
+    if (a->mark != TOPIC_COUNT)
+        return with->marks[a->mark] == 0 && !has_rare_mark(a);
     return mean_of(with, "elections") <= UNMARKED_REST * mean_of(now, "elections");
 }
 
@@ -251,17 +252,17 @@ static void add_rest(struct advice_lines *lines, struct run_advice *a)
     struct advice_table *t = &a->table;
     bool is_named = false;
     for (unsigned i = 0; i < lines->count; i++)
-        is_named |= strcmp(lines->all[i].label, "Remains") == 0;
+        is_named |= lines->all[i].label == LABELLED_REMAINS;
     if (is_named || has_goal_that(GOAL_FAILS, t, t->present) || removes_problem_of_run(a))
         return;
     const struct cell *with = candidate_cell(t->choice, COLUMN_WRITTEN);
     const struct cell *now = candidate_cell(t->present, COLUMN_WRITTEN);
     if (a->mark == TOPIC_COUNT)
-        advice_add_line(lines, "Remains",
+        advice_add_line(lines, LABELLED_REMAINS,
                         arena_format(&t->arena, "elections, %.1f per run instead of %.1f",
                                      mean_of(with, "elections"), mean_of(now, "elections")));
     else if (with->marks[a->mark] > 0)
-        advice_add_line(lines, "Remains", advice_mark_words(t, a->mark));
+        advice_add_line(lines, LABELLED_REMAINS, advice_mark_words(t, a->mark));
 }
 
 /* If not, the advice is about another problem than the explanation above it, and must name it. */
@@ -280,14 +281,19 @@ static struct advice_lines lines_of(struct run_advice *a, bool has_grid)
     struct advice_lines lines = {.is_brief = true};
     sim_assert(a->has_table);
     if (misses_problem_of_run(a))
-        advice_add_line(&lines, "Unsure", rarity_words(a));
+        advice_add_line(&lines, LABELLED_UNSURE, rarity_words(a));
     else if (t->verdict == ADVICE_KEEP && a->fails_goal)
-        advice_add_line(&lines, "Unsure", "too few other runs fail this goal to test a fix");
-    /* The explanation does not call the failover after a single stall a problem. */
-    const bool is_unnamed = a->has_false_failover && a->mark == TOPIC_COUNT && !a->fails_goal;
-    const bool is_about_run = is_about_scenario(t) && !misses_problem_of_run(a) && !is_unnamed;
+        advice_add_line(&lines, LABELLED_UNSURE, "too few other runs fail this goal to test a fix");
+    /* Without a table, only that line has the rate. */
+    const bool is_about_run = is_about_rate(a) ? has_grid && t->choice != t->present
+                                               : is_about_scenario(t) && !misses_problem_of_run(a);
+    const unsigned first = lines.count;
     if (t->verdict == ADVICE_KEEP ? lines.count == 0 : !is_about_run)
         advice_add_verdict(&lines, t);
+    /* On the screen, the explanation above has the line `Problem`. */
+    for (unsigned i = first; has_grid && i < lines.count; i++)
+        if (lines.all[i].label == LABELLED_PROBLEM)
+            lines.all[i].label = LABELLED_OTHER_PROBLEM;
     advice_add_fix(&lines, t);
     if (has_grid && run_advice_candidate(a) != NULL)
         add_grid(&lines, t);
@@ -296,14 +302,14 @@ static struct advice_lines lines_of(struct run_advice *a, bool has_grid)
     if (t->verdict == ADVICE_CHANGE)
         add_rest(&lines, a);
     if (budget_left_out(&a->budget, PART_FIXES))
-        advice_add_line(&lines, "Untried",
+        advice_add_line(&lines, LABELLED_UNTRIED,
                         a->is_brief ? "`conclave tune` tries more changes"
                                     : "`conclave tune --budget 10d` tries more changes");
     if (has_grid && s->hiccup_count > 0
         && !candidate_has_depth(t->choice, COLUMN_RATE, DEPTH_SAMPLE))
-        advice_add_line(&lines, "Untried", "rare stalls; `conclave tune` tests them");
+        advice_add_line(&lines, LABELLED_UNTRIED, "rare stalls; `conclave tune` tests them");
     if (has_grid && s->machines != NULL)
-        advice_add_line(&lines, "Untried", "slow leaders; `conclave tune` tests them");
+        advice_add_line(&lines, LABELLED_UNTRIED, "slow leaders; `conclave tune` tests them");
     return lines;
 }
 
@@ -313,11 +319,11 @@ void run_advice_print(FILE *out, struct run_advice *a)
     if (a->has_table)
         lines = lines_of(a, true);
     else if (a->is_drawn)
-        advice_add_line(&lines, "Untried",
+        advice_add_line(&lines, LABELLED_UNTRIED,
                         "fixes, because the search needs the same settings in every seed; "
                         "remove `draw` or the random topology");
     else if (a->is_too_large)
-        advice_add_line(&lines, "Untried",
+        advice_add_line(&lines, LABELLED_UNTRIED,
                         "fixes, because one run has more events than the search allows; try fewer "
                         "nodes, or `conclave tune --budget 10d`");
     else
@@ -430,7 +436,7 @@ static const char *label_of_choice(struct run_advice *a)
         return has_goal_that(GOAL_OPEN, t, t->choice) ? "helps" : "fix";
     const uint64_t question = rule_findings(t, STANDING_ASKED) & ~rule_set_aside(t);
     const uint64_t left = question & ~rule_judge(t, t->choice).gone;
-    return left == 0 && removes_problem_of_run(a) ? "fix" : "helps";
+    return (left == 0 || is_about_rate(a)) && removes_problem_of_run(a) ? "fix" : "helps";
 }
 
 static const char *outcome_of(const struct run_advice *a)

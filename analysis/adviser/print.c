@@ -2,28 +2,16 @@
 
 #include <ctype.h>
 #include <inttypes.h>
-#include <limits.h>
 #include <math.h>
 #include <string.h>
 
 #include "analysis/adviser/candidates.h"
 #include "analysis/adviser/rates.h"
 #include "analysis/adviser/thresholds.h"
-#include "analysis/base/builder.h"
-#include "analysis/base/palette.h"
-#include "analysis/base/text.h"
 #include "analysis/rate/words.h"
 #include "scenarios/language/advice/advice.h"
 #include "sim/assert.h"
 #include "sim/faults/fault.h"
-
-void advice_add_line(struct advice_lines *lines, const char *label, const char *text)
-{
-    if (*text != '\0' && lines->count < ADVICE_LINES_MAX)
-        lines->all[lines->count++] = (struct advice_line){label, text};
-    if (lines->grid.cell_count == 0)
-        lines->before_grid = lines->count;
-}
 
 /* ---- The verdict ----------------------------------------------------------------------------- */
 
@@ -70,9 +58,24 @@ const char *advice_mark_words(struct advice_table *t, enum problem_topic topic)
 static const char *marks_words(struct advice_table *t, bool is_new)
 {
     for (unsigned topic = 0; topic < TOPIC_COUNT; topic++)
-        if (rule_is_marked(t->choice, topic) && rule_is_marked(t->present, topic) != is_new)
+        if (rule_is_marked(t->choice, topic) && rule_is_marked(t->present, topic) != is_new
+            && (topic != TOPIC_SPLIT_BRAIN || t->everyday_problems == 0))
             return advice_mark_words(t, topic);
     return "";
+}
+
+/* What is set aside is still reported. */
+static const char *everyday_risk(struct advice_table *t)
+{
+    const struct cell *cell = candidate_cell(t->choice, COLUMN_WRITTEN);
+    if (t->everyday_problems == 0)
+        return "";
+    const char *words
+        = table_worded(t, "a false failover can cause split brain, and no setting prevents that");
+    if (cell->marks[TOPIC_SPLIT_BRAIN] == 0)
+        return words;
+    return arena_format(&t->arena, "%s; %s, but none without the stalls and the packet loss", words,
+                        advice_mark_words(t, TOPIC_SPLIT_BRAIN));
 }
 
 static const char *passing_rate(struct advice_table *t)
@@ -90,21 +93,22 @@ void advice_add_verdict(struct advice_lines *lines, struct advice_table *t)
     uint64_t goals = 0;
     for (unsigned i = 0; i < t->finding_count; i++)
         goals |= symptom_of(t, &t->findings[i])->goal != NULL ? asked & FINDING_BIT(i) : 0;
-    advice_add_line(lines, "FAIL", findings_words(t, goals));
-    advice_add_line(lines, "Problem", findings_words(t, asked & ~goals));
+    advice_add_line(lines, LABELLED_FAIL, findings_words(t, goals));
+    advice_add_line(lines, LABELLED_PROBLEM, findings_words(t, asked & ~goals));
     if (t->verdict == ADVICE_CANNOT_TELL && t->choice == t->present)
-        advice_add_line(lines, "Risk", findings_words(t, rule_risks(t) & ~asked));
+        advice_add_line(lines, LABELLED_RISK, findings_words(t, rule_risks(t) & ~asked));
     if (t->verdict != ADVICE_KEEP)
         return;
     const char *marks = marks_words(t, false), *risks = findings_words(t, rule_risks(t));
-    const bool is_clean = *marks == '\0' && *risks == '\0';
+    const bool is_clean = *marks == '\0' && *risks == '\0' && t->everyday_problems == 0;
     if (!lines->omits_keep)
         advice_add_line(
-            lines, "Keep",
+            lines, LABELLED_KEEP,
             arena_format(&t->arena, "the settings: %s%s %s", passing_rate(t), what_was_tested(t),
                          is_clean ? "give no reason to change them" : "show no misconfiguration"));
-    advice_add_line(lines, "Risk", marks);
-    advice_add_line(lines, "Risk", risks);
+    advice_add_line(lines, LABELLED_RISK, everyday_risk(t));
+    advice_add_line(lines, LABELLED_RISK, marks);
+    advice_add_line(lines, LABELLED_RISK, risks);
 }
 
 /* ---- The fix --------------------------------------------------------------------------------- */
@@ -183,7 +187,8 @@ static bool is_outlasted(struct advice_table *t, uint64_t findings)
 {
     for (const struct candidate *candidate = t->present; candidate != NULL;
          candidate = candidate->next)
-        if (candidate->controls[CONTROL_TIMEOUTS] != NULL
+        if ((candidate->controls[CONTROL_TIMEOUTS] != NULL
+             || candidate->controls[CONTROL_LONGER_FAULTS] != NULL)
             && (rule_judge(t, candidate).outlasted & findings) != 0)
             return true;
     return false;
@@ -198,7 +203,7 @@ static const char *unmet_words(struct advice_table *t, uint64_t unmet)
     for (unsigned i = 0; i < t->finding_count; i++)
         goals |= symptom_of(t, &t->findings[i])->goal != NULL ? unmet & FINDING_BIT(i) : 0;
     return goals != 0 ? arena_format(&t->arena, "meets %s", findings_words(t, goals))
-                      : arena_format(&t->arena, "fixes %s", findings_words(t, unmet));
+                      : arena_format(&t->arena, "fixes %s", findings_names(t, unmet));
 }
 
 /* "" unless the rate has ruled out a shorter timeout, which a goal may call for. */
@@ -246,18 +251,18 @@ void advice_add_fix(struct advice_lines *lines, struct advice_table *t)
     case ADVICE_KEEP:
         return;
     case ADVICE_CHANGE:
-        advice_add_line(lines, "Fix", options);
+        advice_add_line(lines, LABELLED_FIX, options);
         return;
     case ADVICE_TRADE:
-        advice_add_line(lines, "Trade", options);
+        advice_add_line(lines, LABELLED_TRADE, options);
         return;
     case ADVICE_NO_FIX:
-        advice_add_line(lines, "No fix", lack_of_fix(t));
-        advice_add_line(lines, "Helps", options);
+        advice_add_line(lines, LABELLED_NO_FIX, lack_of_fix(t));
+        advice_add_line(lines, LABELLED_HELPS, options);
         return;
     case ADVICE_CANNOT_TELL:
-        advice_add_line(lines, "Unsure", reason_of_doubt(t));
-        advice_add_line(lines, "Helps", options);
+        advice_add_line(lines, LABELLED_UNSURE, reason_of_doubt(t));
+        advice_add_line(lines, LABELLED_HELPS, options);
         return;
     case ADVICE_VERDICT_COUNT:
         break;
@@ -282,10 +287,10 @@ static void add_needs(struct advice_lines *lines, struct advice_table *t)
     for (unsigned i = 0; i < count; i++)
         if (!rival_is_open(&rivals[i]) && rivals[i].loss != LOSS_SCORE
             && !(rivals[i].candidate == lines->shorter && rivals[i].column == COLUMN_RATE))
-            advice_add_line(lines, "Needed", rival_words(t, &rivals[i]));
+            advice_add_line(lines, LABELLED_TRIED, rival_words(t, &rivals[i]));
     for (unsigned i = 0; i < count; i++)
         if (rival_is_open(&rivals[i]))
-            advice_add_line(lines, "Untried", rival_words(t, &rivals[i]));
+            advice_add_line(lines, LABELLED_NOTE, rival_words(t, &rivals[i]));
 }
 
 static const char *untried_words(struct advice_table *t)
@@ -407,7 +412,7 @@ static void add_untried_values(struct advice_lines *lines, struct advice_table *
         const struct adjustment *a = t->choice->adjustments[i];
         if (a->is_longer && !a->is_main && a->size == a->range->high)
             advice_add_line(
-                lines, "Untried",
+                lines, LABELLED_UNTRIED,
                 arena_format(&t->arena, "%s above %s; `tune --vary %s=FROM..TO` tries such values",
                              a->range->setting.name, value_range_text(a->range, a->size).text,
                              a->range->setting.key));
@@ -433,20 +438,20 @@ static void add_untried_timeouts(struct advice_lines *lines, struct advice_table
     /* No search has run for a misconfiguration. */
     if (t->verdict != ADVICE_NO_FIX || t->fidelity == FIDELITY_MISCONFIGURED)
         return;
-    advice_add_line(lines, "Untried", advice_longer_timeouts(t, rule_unmet(t)));
+    advice_add_line(lines, LABELLED_UNTRIED, advice_longer_timeouts(t, rule_unmet(t)));
     add_untried_values(lines, t);
-    advice_add_line(lines, "Untried", warned_timeouts(t));
+    advice_add_line(lines, LABELLED_UNTRIED, warned_timeouts(t));
     if (t->reach.is_short && rule_keeps_timeout(t))
         advice_add_line(
-            lines, "Untried",
+            lines, LABELLED_UNTRIED,
             "shorter timeouts, because the scenario has stalls; `conclave tune` tests them");
     const bool could_shorten = l->count > 0 && !l->is_limited && !t->reach.is_shorter;
     if (could_shorten && leaves_unmet(t, SYMPTOM_LONG_OUTAGE))
-        advice_add_line(lines, "Untried",
+        advice_add_line(lines, LABELLED_UNTRIED,
                         "shorter timeouts; `tune --prefer downtime.total` tries them");
 }
 
-/* Aim: a rare split brain is never left out. `Unsure` or `Remains` may have named it. */
+/* Aim: a rare split brain is never left out. Another line may have named it. */
 static void add_rare_risks(struct advice_lines *lines, struct advice_table *t)
 {
     const uint64_t gone = rule_judge(t, t->choice).gone;
@@ -455,7 +460,7 @@ static void add_rare_risks(struct advice_lines *lines, struct advice_table *t)
                               && t->fidelity <= FIDELITY_OTHER_COUNTS;
         const bool remains = t->choice != t->present && (gone & FINDING_BIT(f - t->findings)) == 0;
         if (f->standing == STANDING_RARE && !is_doubt && !remains)
-            advice_add_line(lines, "Risk", rare_words(t, f));
+            advice_add_line(lines, LABELLED_RISK, rare_words(t, f));
     }
 }
 
@@ -463,7 +468,7 @@ static void add_rare_risks(struct advice_lines *lines, struct advice_table *t)
 static void add_note(struct advice_lines *lines, struct advice_table *t, const char *sentence)
 {
     if (sentence != NULL)
-        advice_add_line(lines, "Also",
+        advice_add_line(lines, LABELLED_NOTE,
                         arena_format(&t->arena, "%c%.*s", tolower((unsigned char) *sentence),
                                      (int) strlen(sentence) - 2, sentence + 1));
 }
@@ -476,7 +481,7 @@ static void add_rate_notes(struct advice_lines *lines, struct advice_table *t)
         add_note(lines, t, rate_doubt(&t->arena, rate, t->bench.limit));
         add_note(lines, t, rate_span(&t->arena, rate));
         if (t->verdict != ADVICE_CANNOT_TELL && candidate_contradicts_rate(t->choice))
-            advice_add_line(lines, "Also", rates_omission_words(t, t->choice));
+            advice_add_line(lines, LABELLED_NOTE, rates_omission_words(t, t->choice));
     }
 }
 
@@ -486,94 +491,31 @@ void advice_add_caveats(struct advice_lines *lines, struct advice_table *t)
     const char *remains = candidate_remains(t, t->choice), *open = open_goal(t, t->choice);
     if (!t->is_for_document)
         add_needs(lines, t);
-    advice_add_line(lines, "Cost", candidate_cost(t, t->choice, t->present));
+    advice_add_line(lines, LABELLED_COST, candidate_cost(t, t->choice, t->present));
     if (has_change && *remains == '\0' && !rule_judge(t, t->choice).has_new) {
-        advice_add_line(lines, "Cost", marks_words(t, true));
+        advice_add_line(lines, LABELLED_COST, marks_words(t, true));
         remains = marks_words(t, false);
     }
     if (has_change)
-        advice_add_line(lines, "Remains", remains);
+        advice_add_line(lines, LABELLED_REMAINS, remains);
     else if (t->verdict != ADVICE_KEEP)
-        advice_add_line(lines, "Also", other_findings_words(t));
+        advice_add_line(lines, LABELLED_RISK, other_findings_words(t));
     if (has_change)
-        advice_add_line(lines, "Remains", candidate_margin_words(t, t->choice));
+        advice_add_line(lines, LABELLED_REMAINS, candidate_margin_words(t, t->choice));
+    if (t->verdict != ADVICE_KEEP)
+        advice_add_line(lines, LABELLED_RISK, everyday_risk(t));
     add_rare_risks(lines, t);
     if (open != NULL && (has_change || t->verdict != ADVICE_CANNOT_TELL))
-        advice_add_line(lines, "Also", open);
-    advice_add_line(lines, "Also", added_writes(t));
+        advice_add_line(lines, LABELLED_NOTE, open);
+    advice_add_line(lines, LABELLED_NOTE, added_writes(t));
     add_rate_notes(lines, t);
     if (t->fidelity == FIDELITY_OTHER_COUNTS)
-        advice_add_line(lines, "Also", fidelity_words(t));
+        advice_add_line(lines, LABELLED_NOTE, fidelity_words(t));
     if (waits_out_faults(t))
-        advice_add_line(lines, "Repair",
+        advice_add_line(lines, LABELLED_REMEDY,
                         "remove the cause if you can; this change only waits out the faults");
-    advice_add_line(lines, "Repair", prompt_stop_words(t));
-    advice_add_line(lines, "Untried", avoided_fault(t));
-    advice_add_line(lines, "Untried", untried_words(t));
+    advice_add_line(lines, LABELLED_REMEDY, prompt_stop_words(t));
+    advice_add_line(lines, LABELLED_UNTRIED, avoided_fault(t));
+    advice_add_line(lines, LABELLED_UNTRIED, untried_words(t));
     add_untried_timeouts(lines, t);
-}
-
-/* ---- Output ---------------------------------------------------------------------------------- */
-
-static void print_lines(FILE *out, const struct advice_lines *lines, unsigned first, unsigned end)
-{
-    for (const struct advice_line *line = lines->all + first; line < lines->all + end; line++) {
-        const bool repeats = line > lines->all + first && strcmp(line[-1].label, line->label) == 0;
-        /* People copy options and commands, and text_out() would break their line. */
-        const bool is_options = strncmp(line->text, "--set ", strlen("--set ")) == 0
-                                || strcmp(line->label, "See one") == 0;
-        FILE *to = is_options && out == text_out() ? stdout : out;
-        if (strcmp(line->label, "FAIL") == 0)
-            palette_put_verdict(to, palette_for(to), line->label, LABEL_WIDTH);
-        else
-            fprintf(to, "%-*s", LABEL_WIDTH, repeats ? "" : line->label);
-        fprintf(to, "%s\n", line->text);
-    }
-}
-
-void advice_print_ahead(FILE *out, struct advice_lines *lines)
-{
-    print_lines(out, lines, lines->printed, lines->before_grid);
-    lines->printed = lines->before_grid;
-    (void) fflush(out);
-    (void) fflush(stdout);
-}
-
-/* A table that has no room there begins at the margin. Its headings are as wide as any row. */
-static void print_below_label(FILE *out, const struct grid *grid)
-{
-    const int indent = LABEL_WIDTH - 2;
-    struct builder b;
-    grid_write_text(builder_open(&b, grid->arena), grid, INT_MAX);
-    const char *text = builder_close(&b);
-    if ((int) strcspn(text, "\n") + indent <= text_columns())
-        text_indent(out, text, indent);
-    else
-        grid_write_text(out, grid, text_columns());
-}
-
-void advice_print_lines(FILE *out, const struct advice_lines *lines)
-{
-    print_lines(out, lines, lines->printed, lines->before_grid);
-    if (lines->grid.cell_count > 0 && lines->is_brief) {
-        print_below_label(out, &lines->grid);
-    } else if (lines->grid.cell_count > 0) {
-        fputc('\n', out);
-        grid_write_text(out, &lines->grid, text_columns());
-        fputs(lines->before_grid < lines->count ? "\n" : "", out);
-    }
-    print_lines(out, lines, lines->before_grid, lines->count);
-}
-
-const char *advice_sentences(struct advice_table *t, const struct advice_lines *lines,
-                             unsigned first, unsigned end, const char *between)
-{
-    struct builder b;
-    FILE *out = builder_open(&b, &t->arena);
-    for (unsigned i = first; i < end; i++) {
-        const char *label = lines->all[i].label;
-        fprintf(out, "%s%s%s %s.", i > first ? between : "", label,
-                strcmp(label, "Keep") == 0 ? "" : ":", lines->all[i].text);
-    }
-    return builder_close(&b);
 }

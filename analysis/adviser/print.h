@@ -13,6 +13,7 @@
 #ifndef CONCLAVE_ADVISER_PRINT_H
 #define CONCLAVE_ADVISER_PRINT_H
 
+#include "analysis/adviser/line_labels.h"
 #include "analysis/adviser/of_run.h"
 #include "analysis/adviser/words.h"
 #include "analysis/base/grid.h"
@@ -23,14 +24,15 @@
 /* All zero: no lines, and no table. */
 struct advice_lines {
     struct advice_line {
-        const char *label, *text; /* the text has no last full stop, and no line break */
+        enum line_label label;
+        const char *text; /* it has no last full stop, and no line break */
     } all[ADVICE_LINES_MAX];
     unsigned count;
     unsigned before_grid; /* so many lines stand above the table */
     unsigned printed;     /* by advice_print_ahead() */
     /* the table omits the stress tests that the choice passes, except the more severe faults */
     bool is_brief;
-    bool omits_keep; /* the settings can stay, but the user must still act */
+    bool omits_keep;                 /* the settings can stay, but the user must still act */
     const struct candidate *shorter; /* its column has that heading; or NULL */
     struct grid grid;
 };
@@ -41,8 +43,8 @@ struct value_line {
     struct phrase cells[SHOWN_CANDIDATES_MAX]; /* by candidate */
 };
 
-/* Adds nothing for an empty text. */
-void advice_add_line(struct advice_lines *lines, const char *label, const char *text);
+/* Adds nothing for an empty text. A further line joins those with the same label. */
+void advice_add_line(struct advice_lines *lines, enum line_label label, const char *text);
 
 /* What is wrong, or that nothing is. */
 void advice_add_verdict(struct advice_lines *lines, struct advice_table *table);
@@ -65,11 +67,13 @@ void advice_print_lines(FILE *out, const struct advice_lines *lines);
  * advice_print_lines() then prints the rest. */
 void advice_print_ahead(FILE *out, struct advice_lines *lines);
 
+/* "Fix: …", without a full stop. */
+const char *advice_line_words(struct advice_table *table, const struct advice_line *line);
 /* The lines from `first` to before `end` as sentences, "Fix: …. Cost: ….", with `between` them. */
 const char *advice_sentences(struct advice_table *table, const struct advice_lines *lines,
                              unsigned first, unsigned end, const char *between);
 
-/* What `Untried` says beside "No fix" for these findings: the longer timeouts that no candidate
+/* What was not tried against these findings: the longer timeouts that no candidate
  * had; "" if they cannot help. */
 const char *advice_longer_timeouts(struct advice_table *table, uint64_t findings);
 

@@ -162,12 +162,13 @@ static bool is_only_of_rate(const struct advice_table *t, const struct symptom *
            && user_goal_limits_rate(&t->bench.symptoms.goals, s->goal);
 }
 
-/* A brief table has it only if it is a part of the question. */
+/* A brief table has it only if it is a part of the question, or the timeout changes. */
 static void add_rates(const struct shown *s)
 {
     struct advice_table *t = s->table;
     bool is_shown = rates_are_among(t, findings_distinct(t));
-    for (unsigned i = 0; i < s->count && !s->is_brief; i++)
+    const bool may_matter = !s->is_brief || candidate_changes_timeout(t, t->choice);
+    for (unsigned i = 0; i < s->count && may_matter; i++)
         is_shown |= candidate_has_rate(s->candidates[i]);
     if (!is_shown)
         return;

@@ -8,6 +8,7 @@
 #include "analysis/adviser/thresholds.h"
 #include "analysis/rate/estimate.h"
 #include "analysis/rate/everyday.h"
+#include "analysis/rate/split_brain.h"
 #include "analysis/rate/words.h"
 #include "sim/cluster/times.h"
 
@@ -101,6 +102,21 @@ bool rates_are_among(const struct advice_table *t, uint64_t findings)
     return false;
 }
 
+bool rates_are_question(const struct advice_table *t)
+{
+    return rates_are_among(t, rule_findings(t, STANDING_ASKED) & ~rule_set_aside(t));
+}
+
+bool rates_are_fixed(const struct advice_table *t)
+{
+    return rates_are_question(t) && rates_are_among(t, rule_judge(t, t->choice).gone);
+}
+
+bool rates_judge_symptom(const struct advice_table *t, unsigned symptom)
+{
+    return (t->everyday_problems & PROBLEM_BIT(t->bench.symptoms.all[symptom].problem)) != 0;
+}
+
 bool rates_are_spent(const struct advice_table *t)
 {
     return t->bench.rate_events > RATE_BUDGETS * t->bench.budget->total;
@@ -109,7 +125,8 @@ bool rates_are_spent(const struct advice_table *t)
 double rates_lowest_timeout(const struct advice_table *t)
 {
     const struct value_ranges *ranges = &t->bench.ranges;
-    const bool rate_decides = ranges->has_stalls && candidate_fails_rate(t, t->present);
+    const bool rate_decides
+        = ranges->fails_rate || (ranges->has_stalls && candidate_fails_rate(t, t->present));
     const double usual = ranges->all[0].low;
     return rate_decides ? fmin(fmax(ranges->all[0].present, value_ranges_floor(ranges)), usual)
                         : usual;
@@ -145,6 +162,11 @@ bool candidate_shortens_timeout(const struct advice_table *t, const struct candi
     return candidate->pace.timeout > 0 && candidate->pace.timeout < t->present->pace.timeout;
 }
 
+bool candidate_changes_timeout(const struct advice_table *t, const struct candidate *candidate)
+{
+    return candidate->pace.timeout > 0 && candidate->pace.timeout != t->present->pace.timeout;
+}
+
 bool candidate_must_pass(const struct advice_table *t, const struct candidate *candidate)
 {
     const bool replaces_broken
@@ -168,6 +190,43 @@ bool rates_leave_doubt(const struct advice_table *t)
 }
 
 /* ---- Further runs ---------------------------------------------------------------------------- */
+
+bool rates_find_everyday_problems(struct advice_table *t, struct failure *failure)
+{
+    const struct scenario *s = t->bench.scenario;
+    if (!split_brain_may_be_everyday(s) || !rate_is_known(&t->present->pace.rate))
+        return true;
+    struct other_causes other = {};
+    for (unsigned fresh = 0; fresh < 2 && other.problems == 0; fresh++) {
+        const struct cell *cell = t->present->cells[COLUMN_WRITTEN][fresh];
+        const bool is_unsafe = cell != NULL
+                               && (problems_have(&cell->problems, PROBLEM_SPLIT_BRAIN)
+                                   || problems_have(&cell->problems, PROBLEM_LOST_WRITES));
+        if (!is_unsafe)
+            continue;
+        uint64_t *seeds = arena_array(&t->arena, cell->seeds.count, sizeof *seeds);
+        for (uint64_t i = 0; i < cell->seeds.count; i++)
+            seeds[i] = cell->seeds.first + i;
+        if (!split_brain_find_other_causes(s, seeds, cell->seeds.count, &other, failure))
+            return false;
+        t->bench.budget->spent += other.events;
+    }
+    const uint32_t both = PROBLEM_BIT(PROBLEM_SPLIT_BRAIN) | PROBLEM_BIT(PROBLEM_LOST_WRITES);
+    const bool has_other_split_brain = (other.problems & PROBLEM_BIT(PROBLEM_SPLIT_BRAIN)) != 0;
+    t->everyday_problems = has_other_split_brain ? 0 : both & ~other.problems;
+    return true;
+}
+
+bool rates_measure_choice(struct advice_table *t, struct failure *failure)
+{
+    if (!candidate_changes_timeout(t, t->choice))
+        return true;
+    if (!table_fill(t, t->choice, COLUMN_RATE, DEPTH_SCREEN, failure))
+        return false;
+    const struct count look = rule_count(t, t->choice, COLUMN_RATE, SYMPTOM_FALSE_FAILOVERS);
+    const bool may_fail = look.failing == 0 && look.amount >= t->bench.limit.per_day;
+    return !may_fail || table_fill(t, t->choice, COLUMN_RATE, DEPTH_SAMPLE, failure);
+}
 
 bool rates_find_example(struct advice_table *t, const char **command, struct failure *failure)
 {

@@ -15,6 +15,12 @@ bool rates_estimate(const struct cell_job *job);
  * estimate. */
 bool rates_measure(const struct cell_job *job, const struct column *column);
 
+/* Sets table->everyday_problems, after the present settings have run. */
+bool rates_find_everyday_problems(struct advice_table *table, struct failure *failure);
+
+/* A new timeout always shows its rate, so this gives the choice a rough one unless it has one. */
+bool rates_measure_choice(struct advice_table *table, struct failure *failure);
+
 /* The command that shows a false failover of the present settings, or NULL, in the table's
  * arena. */
 bool rates_find_example(struct advice_table *table, const char **command, struct failure *failure);
@@ -26,6 +32,13 @@ bool rates_find_shortest(struct advice_table *table, struct candidate **shortest
 
 /* Whether one of the findings is the rate. */
 bool rates_are_among(const struct advice_table *table, uint64_t findings);
+/* Whether the rate is too high, and the choice must lower it. */
+bool rates_are_question(const struct advice_table *table);
+/* Whether that is so, and the choice meets the limit. */
+bool rates_are_fixed(const struct advice_table *table);
+/* Whether the symptom is one of table->everyday_problems, or a goal about one. Such a goal must
+ * hold, but it needs no margin, and a longer timeout may meet it. */
+bool rates_judge_symptom(const struct advice_table *table, unsigned symptom);
 /* Whether the estimates have had their part of the work. */
 bool rates_are_spent(const struct advice_table *table);
 /* The lowest main timeout that advice may choose without a goal: the start of the sensible range.
@@ -42,6 +55,7 @@ bool candidate_has_ruling(const struct advice_table *table, const struct candida
                           enum rate_ruling ruling);
 /* Whether its runs of the scenario have far more false failovers than its estimate allows. */
 bool candidate_contradicts_rate(const struct candidate *candidate);
+bool candidate_changes_timeout(const struct advice_table *table, const struct candidate *candidate);
 /* Whether the candidate detects a failure sooner than the present settings do. */
 bool candidate_shortens_timeout(const struct advice_table *table,
                                 const struct candidate *candidate);

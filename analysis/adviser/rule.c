@@ -3,10 +3,10 @@
 #include <math.h>
 
 #include "analysis/adviser/candidates.h"
+#include "analysis/adviser/outlasting.h"
 #include "analysis/adviser/rates.h"
 #include "analysis/adviser/rule_parts.h"
 #include "analysis/adviser/thresholds.h"
-#include "analysis/problems/needed.h"
 #include "analysis/rate/everyday.h"
 #include "sim/assert.h"
 
@@ -210,7 +210,10 @@ static bool is_accepted(const struct advice_table *t, unsigned column, unsigned 
 
 static enum finding_standing standing_of(const struct advice_table *t, const struct finding *f)
 {
-    if (is_by_design(t, f) || is_accepted(t, f->column, f->symptom))
+    const bool is_everyday = column_varies_scenario(&t->columns[f->column])
+                             && rates_judge_symptom(t, f->symptom)
+                             && symptom_of(t, f)->goal == NULL;
+    if (is_everyday || is_by_design(t, f) || is_accepted(t, f->column, f->symptom))
         return STANDING_NORMAL;
     if (!is_too_rare(present_count(t, f)))
         return STANDING_OTHER;
@@ -305,83 +308,40 @@ uint64_t rule_beside_storm(const struct advice_table *t)
     return lesser;
 }
 
-/* Aim: the rate does not stand in the way of the user's own goal. And beside any graver problem, a
- * single stall is a test of the failover. That includes other false failovers in the same runs: a
- * timeout that outlasts the stall would hide them, where a switch removes them. */
-static uint64_t lesser_false_failovers(const struct advice_table *t)
+/* Aim: beside any graver problem, a single stall is a test of the failover. That includes other
+ * false failovers: a timeout that outlasts the stall would hide them, where a switch removes them,
+ * and is longer than their rate needs. */
+static uint64_t lesser_single_stalls(const struct advice_table *t)
 {
     bool is_grave = fails(t, t->present, COLUMN_WRITTEN, SYMPTOM_FALSE_FAILOVERS)
-                    && fails(t, t->present, COLUMN_WRITTEN, SYMPTOM_SINGLE_STALL);
-    bool fails_goal = false;
-    uint64_t single = 0, rate = 0;
+                    || candidate_fails_rate(t, t->present);
+    uint64_t single = 0;
     EACH_FINDING (f, t) {
-        const struct symptom *s = symptom_of(t, f);
         const bool is_of_scenario = f->standing == STANDING_ASKED && f->column == COLUMN_WRITTEN;
-        is_grave |= is_of_scenario && s->rank < RANK_ELECTIONS;
-        fails_goal |= is_of_scenario && s->goal != NULL;
+        is_grave |= is_of_scenario && symptom_of(t, f)->rank < RANK_ELECTIONS;
         single |= f->symptom == SYMPTOM_SINGLE_STALL ? bit_of(t, f) : 0;
-        rate |= f->column == COLUMN_RATE ? bit_of(t, f) : 0;
     }
-    if (t->bench.limit.is_objective)
-        return 0;
-    return (is_grave ? single : 0) | (fails_goal ? rate : 0);
+    return is_grave && !t->bench.limit.is_objective ? single : 0;
 }
 
 /* Aim: a fix for safety comes without a trade. Where the faults cause long outages, fewer elections
- * would mean waiting even longer for the leader. */
+ * would mean waiting even longer for the leader. Only the rate is worth that. */
 uint64_t rule_set_aside(const struct advice_table *t)
 {
     bool is_unsafe = false, is_down_long = false;
     uint64_t elections = 0;
     EACH_FINDING (f, t) {
         const bool is_of_scenario = f->standing == STANDING_ASKED && f->column == COLUMN_WRITTEN;
+        const bool is_of_elections = symptom_of(t, f)->rank == RANK_ELECTIONS;
         is_unsafe |= is_of_scenario && symptom_of(t, f)->rank == RANK_SAFETY;
         is_down_long |= is_of_scenario && f->symptom == SYMPTOM_LONG_OUTAGE;
-        elections |= symptom_of(t, f)->rank == RANK_ELECTIONS ? bit_of(t, f) : 0;
+        elections |= is_of_elections && f->column != COLUMN_RATE ? bit_of(t, f) : 0;
     }
-    return rule_beside_storm(t) | lesser_false_failovers(t)
+    return rule_beside_storm(t) | lesser_single_stalls(t)
            | (is_unsafe && is_down_long ? elections : 0);
 }
 
 /* ---- What a candidate does to them ----------------------------------------------------------- */
-
-double rule_short_time(const struct candidate *candidate)
-{
-    return MUCH * (double) candidate->pace.timeout;
-}
-
-/* Whether runs show that the problem does not need the short faults, and that alone they never
- * cause it. */
-static bool are_short_faults_harmless(const struct advice_table *t,
-                                      const struct candidate *candidate, const struct finding *f)
-{
-    const struct candidate *only_short = candidate->controls[CONTROL_SHORT_FAULTS];
-    const struct candidate *only_long = candidate->controls[CONTROL_LONG_FAULTS];
-    if (only_short == NULL || only_long == NULL)
-        return false;
-    const struct count alone = rule_count(t, only_short, f->column, f->symptom);
-    const struct removal removal = {.whole = present_count(t, f).amount,
-                                    .left = rule_count(t, only_long, f->column, f->symptom).amount,
-                                    .is_tested = true};
-    return alone.runs > 0 && alone.failing == 0 && needed_faults(&removal, 1) == 0;
-}
-
-/* Aim: no overfitting. A longer timeout gets no credit for hiding a grave problem until the fault
- * is over, nor for hiding a failover that a crash shows to be too slow. If the problem needs no
- * short fault, there is nothing to outlast. */
-bool rule_doubts_timeouts(const struct advice_table *t, const struct candidate *candidate,
-                          const struct finding *f)
-{
-    const struct column *column = &t->columns[f->column];
-    const struct symptom *s = symptom_of(t, f);
-    const bool is_too_slow = s->is_of_failover && fails(t, t->present, COLUMN_CRASH, f->symptom);
-    if (!column_varies_scenario(column) || (s->rank > RANK_DOWN && !is_too_slow))
-        return false;
-    const struct count calm = rule_count(t, t->present, COLUMN_CALM, f->symptom);
-    return candidate_waits_longer(candidate) && MUCH * calm.amount < present_count(t, f).amount
-           && scenario_has_fault_within(t->bench.scenario, rule_short_time(candidate))
-           && !are_short_faults_harmless(t, candidate, f);
-}
 
 uint64_t rule_hidden_by(const struct advice_table *t, const struct candidate *candidate)
 {
@@ -462,10 +422,13 @@ static unsigned grade_with_same_faults(const struct advice_table *t,
 unsigned rule_grade(const struct advice_table *t, const struct candidate *candidate,
                     const struct finding *f, bool accepts_outlasting)
 {
-    const struct candidate *shorter = candidate->controls[CONTROL_TIMEOUTS];
+    const bool has_control = candidate->controls[CONTROL_TIMEOUTS] != NULL
+                             || candidate->controls[CONTROL_LONGER_FAULTS] != NULL;
+    const struct candidate *control
+        = has_control && !accepts_outlasting ? outlasting_control(t, candidate, f) : NULL;
     double grade = grade_with_same_faults(t, candidate, f);
-    if (shorter != NULL && !accepts_outlasting && rule_doubts_timeouts(t, candidate, f))
-        grade = fmax(grade, grade_with_same_faults(t, shorter, f));
+    if (control != NULL)
+        grade = fmax(grade, grade_with_same_faults(t, control, f));
     return (unsigned) grade;
 }
 
@@ -554,7 +517,10 @@ bool rule_is_new(const struct advice_table *t, const struct candidate *candidate
     /* A goal that held must be shown to hold. */
     if (own.is_open)
         return !now.is_open && !rule_is_failing(s, now);
-    if (!rule_is_failing(s, own) || !rule_is_failing(s, now) || sets_warned_value(candidate, s))
+    /* A lost packet can cause split brain in any run, so a few such runs show nothing. */
+    const bool is_usual = rule_is_failing(s, now)
+                          || (now.runs > 0 && s->goal == NULL && rates_judge_symptom(t, symptom));
+    if (!rule_is_failing(s, own) || !is_usual || sets_warned_value(candidate, s))
         return rule_is_failing(s, own);
     return is_clearly_more(own.failing, own, now.failing, now);
 }

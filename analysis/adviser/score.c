@@ -75,7 +75,8 @@ static double price_of_thin_margin(const struct advice_table *t, const struct ca
             if ((asked & bit_of(t, f)) != 0 && column_varies_scenario(&t->columns[f->column]))
                 is_asked |= f->symptom == symptom;
         /* If the rate decides, false failovers have a limit, and need no margin. */
-        const bool has_limit = symptom_is_false_failover(symptom) && rates_are_among(t, asked);
+        const bool has_limit = (symptom_is_false_failover(symptom) && rates_are_among(t, asked))
+                               || rates_judge_symptom(t, symptom);
         /* A candidate that is still unsafe must not cost less than one with a thin margin. */
         const bool remains = fails(t, candidate, COLUMN_WRITTEN, symptom)
                              && t->bench.symptoms.all[symptom].rank != RANK_SAFETY;
@@ -171,7 +172,10 @@ static void score_new(const struct advice_table *t, const struct candidate *cand
                 = symptom == SYMPTOM_STORM && is_among(t, asked, column, symptom);
             if ((is_grave && rank <= worst) || costs_recovery || adds_storms)
                 score->asked[rank] += GRADE_REMAINS;
-            price = fmax(price, is_grave ? MUCH : 1);
+            /* For the rate, the shortest timeout that passes wins, however slow its failover is. */
+            const bool is_slower = symptom == SYMPTOM_SLOW || symptom == SYMPTOM_LONG_OUTAGE;
+            if (!is_slower || !rates_are_among(t, asked))
+                price = fmax(price, is_grave ? MUCH : 1);
         }
     score->price += price;
 }

@@ -4,8 +4,8 @@
 
 #include "analysis/adviser/candidates.h"
 #include "analysis/adviser/named_leader.h"
+#include "analysis/adviser/outlasting.h"
 #include "analysis/adviser/rates.h"
-#include "analysis/adviser/short_faults.h"
 #include "analysis/base/array.h"
 #include "sim/assert.h"
 
@@ -140,20 +140,15 @@ static bool is_layout(const struct adjustment *adjustment)
     return adjustment->is_heavy && !adjustment->is_switch;
 }
 
-static bool fill_without_timeouts(struct search *s, struct candidate *candidate, struct stage stage)
+static bool fill_outlasting_controls(struct search *s, struct candidate *candidate,
+                                     struct stage stage)
 {
     struct advice_table *t = s->table;
     for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++) {
-        if (f->standing == STANDING_NORMAL || !rule_doubts_timeouts(t, candidate, f))
-            continue;
-        if (!short_faults_fill(t, candidate, f->column, s->failure))
+        struct candidate *control;
+        if (!outlasting_find_control(t, candidate, f, &control, s->failure))
             return false;
-        if (!rule_doubts_timeouts(t, candidate, f))
-            continue;
-        struct candidate *control
-            = candidate_keeping(t, candidate, adjustments_that(candidate, is_not_longer));
-        candidate->controls[CONTROL_TIMEOUTS] = control;
-        if (f->column == stage.column
+        if (control != NULL && f->column == stage.column
             && !(table_fill(t, control, stage.column, stage.depth, s->failure)
                  && named_leader_fill(t, control, stage.column, stage.depth, s->failure)))
             return false;
@@ -229,7 +224,7 @@ static bool advance(struct search *s, struct entry *e)
         return false;
     const bool good
         = e->candidate->is_refused
-          || (fill_without_timeouts(s, e->candidate, stage)
+          || (fill_outlasting_controls(s, e->candidate, stage)
               && named_leader_fill(s->table, e->candidate, stage.column, stage.depth, s->failure)
               && confirm_new_problems(s, e->candidate, stage.column));
     e->score = rule_score(s->table, e->candidate, s->aim);

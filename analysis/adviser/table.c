@@ -207,18 +207,15 @@ static bool needs_verification(const struct advice_table *t, unsigned column)
            || (column == COLUMN_CRASH && has_goal_on_failover(t));
 }
 
-/* Settings that do not work, have storms or fail a goal must change whatever their rate is. */
+/* Settings that do not work, or have storms, must change whatever their rate is. */
 static bool measure_present_rate(struct advice_table *t, struct failure *failure)
 {
     /* The limits of --vary may allow no sensible timeout. */
     const bool gets_replaced = is_absurd(t) && !t->bench.ranges.is_limited;
     if (is_too_busy(t, COLUMN_WRITTEN) || gets_replaced || rule_never_works(t, t->present))
         return true;
-    bool looks = t->request.only_looks_at_rate || rule_storm_comes_first(t);
-    for (unsigned i = 0; i < t->bench.symptoms.goals.count; i++)
-        looks |= rule_count(t, t->present, COLUMN_WRITTEN, SYMPTOM_FIRST_GOAL + i).failing
-                 >= EVIDENCE_RUNS;
-    looks &= !t->bench.limit.is_objective;
+    const bool looks = (t->request.only_looks_at_rate || rule_storm_comes_first(t))
+                       && !t->bench.limit.is_objective;
     if (!table_fill(t, t->present, COLUMN_RATE, looks ? DEPTH_SCREEN : DEPTH_SAMPLE, failure))
         return false;
     t->bench.present_per_day
@@ -258,6 +255,8 @@ static bool measure_present(struct advice_table *t, bool late, struct failure *f
         else if (!measure_present_in(t, column, failure))
             return false;
     }
+    if (!late && !rates_find_everyday_problems(t, failure))
+        return false;
     rule_list_findings(t, late);
     return true;
 }
@@ -272,7 +271,7 @@ static struct reach reach_of(const struct advice_table *t)
         const struct symptom *s = symptom_of(t, f);
         reach.outlasts_stalls |= f->standing != STANDING_NORMAL
                                  && symptom_is_false_failover(f->symptom)
-                                 && t->bench.ranges.has_stalls;
+                                 && (t->bench.ranges.has_stalls || t->bench.ranges.fails_rate);
         const bool is_safety_goal = s->goal != NULL && s->rank == RANK_SAFETY;
         has_worse
             |= f->standing == STANDING_ASKED && (is_safety_goal || rule_blocks_failover(t, f));
@@ -419,6 +418,7 @@ bool table_choose(struct advice_table *t, struct failure *failure)
     t->preferred_column = is_shown ? COLUMN_WRITTEN : COLUMN_CRASH;
     t->fidelity = fidelity_of_runs(t->bench.scenario, &written->problems,
                                    problems_have(&written->problems, PROBLEM_STAYS_DOWN));
+    t->bench.ranges.fails_rate = rates_are_question(t);
     t->reach = reach_of(t);
     adjustments_add_values(t, t->reach);
     if (t->fidelity <= FIDELITY_OTHER_COUNTS) {
@@ -426,7 +426,8 @@ bool table_choose(struct advice_table *t, struct failure *failure)
             return false;
         if (!rule_choice_helps(t))
             t->choice = t->present;
-        if (!confirm_costs(t, failure) || !try_prompt_stop(t, failure))
+        if (!rates_measure_choice(t, failure) || !confirm_costs(t, failure)
+            || !try_prompt_stop(t, failure))
             return false;
         withhold_guess(t);
         if (!search_undone(t, failure))

@@ -45,9 +45,10 @@ struct reach {
 
 /* A candidate gets the credit for a fix only if these variations of it agree. */
 enum control {
-    CONTROL_TIMEOUTS, /* without its longer timeouts, which may only outlast the faults */
-    CONTROL_LEADER,   /* with faults that name its leader; see named_leader.h */
-    CONTROL_LISTS,    /* with its new nodes in the lists of the scenario; see listed_nodes.h */
+    CONTROL_TIMEOUTS,      /* without its longer timeouts, which may only outlast the faults */
+    CONTROL_LONGER_FAULTS, /* with faults that have grown as its timeout has */
+    CONTROL_LEADER,        /* with faults that name its leader; see named_leader.h */
+    CONTROL_LISTS,         /* with its new nodes in the lists of the scenario; see listed_nodes.h */
     /* The present settings with only the faults that its timeout may outlast, and with only the
      * others. They show whether the short faults have a part in a problem. */
     CONTROL_SHORT_FAULTS,
@@ -139,6 +140,9 @@ struct advice_table {
     struct candidate *choice;
     struct finding findings[FINDINGS_MAX]; /* the worst first, but those of late columns last */
     unsigned finding_count;
+    /* A PROBLEM_BIT() for each safety problem that only recurring stalls and loss cause in the
+     * scenario, and that no setting removes; see rate/split_brain.h. The rate judges these. */
+    uint32_t everyday_problems;
     enum fidelity fidelity;
     const struct candidate *withheld; /* the choice, if it rests on assumed settings; or NULL */
     struct candidate *prompt_stop; /* `present` without its wind-down, if it is unsafe; or NULL */

@@ -125,6 +125,17 @@ const char *findings_words(struct advice_table *t, uint64_t findings)
     return list_findings(t, findings, finding_words);
 }
 
+const char *finding_name(struct advice_table *t, unsigned column, unsigned symptom)
+{
+    return column == COLUMN_RATE ? symptom_words(t, column, symptom)
+                                 : finding_words(t, column, symptom);
+}
+
+const char *findings_names(struct advice_table *t, uint64_t findings)
+{
+    return list_findings(t, findings, finding_name);
+}
+
 const char *other_findings_words(struct advice_table *t)
 {
     return list_findings(t, rule_findings(t, STANDING_OTHER), other_finding_words);
@@ -152,7 +163,7 @@ static bool stands_for(const struct advice_table *t, const struct finding *other
 uint64_t findings_distinct(const struct advice_table *t)
 {
     uint64_t distinct = rule_findings(t, STANDING_ASKED);
-    /* `Remains` names these, if the choice leaves them. */
+    /* `Risk` names these, if the choice leaves them. */
     EACH_FINDING (f, t)
         if (f->column == COLUMN_RATE || f->symptom == SYMPTOM_SINGLE_STALL)
             distinct &= ~(rule_set_aside(t) & bit_of(t, f));
@@ -269,6 +280,12 @@ const char *words_of_rate(struct advice_table *t, const struct candidate *candid
                         rate_words_with_noun(&candidate->pace.rate, t->bench.limit).text);
 }
 
+const char *words_of_high_rate(struct advice_table *t, const struct candidate *candidate)
+{
+    return arena_format(&t->arena, "%s, above the limit of %s", words_of_rate(t, candidate),
+                        rate_limit_words(t->bench.limit).text);
+}
+
 /* "" if the symptom has no size that people know. */
 static struct phrase amount_words(unsigned symptom, double amount)
 {
@@ -353,7 +370,7 @@ const char *candidate_remains(struct advice_table *t, const struct candidate *ca
         const char *words = other_finding_words(t, f->column, f->symptom);
         const char *verb = symptom_of(t, f)->goal != NULL ? " fails" : "";
         if (f->column == COLUMN_RATE)
-            words = words_of_rate(t, candidate);
+            words = words_of_high_rate(t, candidate);
         else if (rule_only_spreads(t, candidate, f->column, f->symptom))
             words = SPREAD_STORM;
         else if (warning_words(candidate, f->column, f->symptom) != NULL)

@@ -17,7 +17,11 @@ const char *symptom_words(struct advice_table *table, unsigned column, unsigned 
 const char *finding_words(struct advice_table *table, unsigned column, unsigned symptom);
 /* The first three of these findings, each symptom once, with semicolons between them. */
 const char *findings_words(struct advice_table *table, uint64_t findings);
-/* The same for the findings that nobody asked about. It says which are of a standard failure. */
+/* The same two as nouns that fit into a clause: the rate is only "false failovers". */
+const char *finding_name(struct advice_table *table, unsigned column, unsigned symptom);
+const char *findings_names(struct advice_table *table, uint64_t findings);
+/* findings_words() for the findings that nobody asked about. It says which are of a standard
+ * failure. */
 const char *other_findings_words(struct advice_table *table);
 
 /* The findings that were asked about, but only one for each problem in a column, and no rate

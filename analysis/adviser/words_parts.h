@@ -14,6 +14,8 @@ bool words_repeat(const struct advice_table *t, uint64_t findings, unsigned inde
 
 /* "4 false failovers a day". */
 const char *words_of_rate(struct advice_table *t, const struct candidate *candidate);
+/* The same, and that it is above the limit. */
+const char *words_of_high_rate(struct advice_table *table, const struct candidate *candidate);
 
 /* "election storm with faults 1.5 times as severe, in 5 of 40 runs". */
 const char *words_of_relapse(struct advice_table *t, const struct candidate *candidate,

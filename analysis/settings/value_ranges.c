@@ -252,7 +252,7 @@ double value_ranges_timeout(const struct value_ranges *ranges, const struct scen
 
 bool value_ranges_is_above(const struct value_ranges *ranges, double timeout)
 {
-    return timeout > ranges->all[0].high && !ranges->has_stalls;
+    return timeout > ranges->all[0].high && !ranges->has_stalls && !ranges->fails_rate;
 }
 
 double value_ranges_floor(const struct value_ranges *ranges)

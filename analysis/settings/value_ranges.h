@@ -28,6 +28,7 @@ struct value_ranges {
     struct tune_space space; /* has the limits of --vary */
     bool is_limited;         /* by --vary: then the search varies only the settings with limits */
     bool has_stalls;         /* then the rate of false failovers says which timeout is too long */
+    bool fails_rate;         /* the present timeout does, by any cause; the same holds then */
 };
 
 /* `limits` are the texts of --vary. *ranges must not move. False: *failure says why. */

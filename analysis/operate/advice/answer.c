@@ -82,25 +82,19 @@ static uint8_t main_cause(const struct adviser *a)
     return of_goals != 0 ? of_goals : of_worst;
 }
 
-/* The words of a rate are a whole clause, which does not fit into another one. */
-static const char *problem_name(struct advice_table *t, const struct finding *f)
-{
-    return f->column == COLUMN_RATE ? symptom_words(t, f->column, f->symptom)
-                                    : finding_words(t, f->column, f->symptom);
-}
-
 /* A fault that only another problem needs stands beside that problem. */
 static void add_blamed_faults(struct advice_lines *lines, struct adviser *a)
 {
     struct advice_table *t = &a->table;
     uint8_t named = main_cause(a);
-    advice_add_line(lines, "Cause", faults_words(a, named, true));
+    advice_add_line(lines, LABELLED_CAUSE, faults_words(a, named, true));
     for (unsigned i = 0; i < t->finding_count; i++) {
         const struct finding *f = &t->findings[i];
         if (f->standing != STANDING_ASKED || (a->blamed[i] & ~named) == 0)
             continue;
-        advice_add_line(lines, "Cause",
-                        arena_format(&t->arena, "only for %s: %s", problem_name(t, f),
+        advice_add_line(lines, LABELLED_CAUSE,
+                        arena_format(&t->arena, "only for %s: %s",
+                                     finding_name(t, f->column, f->symptom),
                                      faults_words(a, a->blamed[i] & ~named, true)));
         named |= a->blamed[i];
     }
@@ -115,17 +109,17 @@ static void add_causes(struct advice_lines *lines, struct adviser *a)
     const char *suspects = rule_findings(t, STANDING_ASKED) != 0 ? suspects_words(t) : "";
     const struct adjustment bugs = {.fix.changes = bugs_of(t)};
     if (blamed != 0) {
-        advice_add_line(lines, "Cause", adjustment_name(t, &bugs));
+        advice_add_line(lines, LABELLED_CAUSE, adjustment_name(t, &bugs));
         add_blamed_faults(lines, a);
     }
     /* A watchdog ends leaderships by itself, like a fault. */
     if (blamed == 0 || fix_changes_value(&t->choice->changes, "workload.watchdog") != NULL)
-        advice_add_line(lines, "Cause", suspects);
+        advice_add_line(lines, LABELLED_CAUSE, suspects);
 
     /* Logs show that members were down, but not that somebody restarted them. */
     if (!scenario_provenance(a->scenario)->observed.has_changes
         && faults_have_overlapping_restarts(&a->faults, blamed, a->scenario))
-        advice_add_line(lines, "Repair",
+        advice_add_line(lines, LABELLED_REPAIR,
                         "restart one member at a time, and wait until it has rejoined");
 
     /* A defect uses up the reserve, even if the cluster tolerates it. */
@@ -137,7 +131,7 @@ static void add_causes(struct advice_lines *lines, struct adviser *a)
     faults_write_repairs(out, &a->faults, defects, a->scenario);
     if (a->outlasts_repair)
         fputs("; that alone does not remove the problem", out);
-    advice_add_line(lines, "Repair", builder_close(&b));
+    advice_add_line(lines, LABELLED_REPAIR, builder_close(&b));
 }
 
 /* ---- The table ------------------------------------------------------------------------------- */
@@ -213,21 +207,21 @@ static void add_remarks(struct advice_lines *lines, struct adviser *a)
     struct advice_table *t = &a->table;
     const struct value_range *main = t->bench.ranges.all;
     if (a->nearest != NULL && adviser_rides_out(a, a->nearest) && rule_judge(t, a->nearest).has_new)
-        advice_add_line(lines, "Also",
+        advice_add_line(lines, LABELLED_NOTE,
                         arena_format(&t->arena, "%s tolerates the stall; but %s",
                                      candidate_name(t, a->nearest),
                                      candidate_cost(t, a->nearest, t->present)));
     if (t->verdict != ADVICE_KEEP || t->bench.ranges.count == 0)
         return;
     if (main->present < main->low && a->request.min_tolerance == 0)
-        advice_add_line(lines, "Also",
+        advice_add_line(lines, LABELLED_NOTE,
                         arena_format(&t->arena,
                                      "the timeout (%s) is shorter than usual; state your "
                                      "longest stall with --ride-out",
                                      main->setting.name));
     const char *production = vendor_advice_of(a->scenario, "differs", &t->arena, NULL);
     if (production != NULL)
-        advice_add_line(lines, "Also",
+        advice_add_line(lines, LABELLED_NOTE,
                         arena_format(&t->arena, "the documentation advises: %s", production));
 }
 
@@ -237,7 +231,7 @@ static const char *addition_words(struct adviser *a, const struct addition *one)
     const struct finding *f = one->finding;
     const char *cost = one->only_outlasts ? "it only outlasts these faults"
                                           : candidate_cost(t, one->candidate, one->before);
-    const char *problem = problem_name(t, f);
+    const char *problem = finding_name(t, f->column, f->symptom);
     if (f->column == COLUMN_CHECK) /* it has no runs to count */
         problem = arena_format(&t->arena, "\"%s\"", problem);
     else
@@ -261,17 +255,18 @@ void adviser_add_answer(struct advice_lines *lines, struct adviser *a)
     struct advice_table *t = &a->table;
     const char *now = adviser_test_of(a, t->present).failure;
     const char *changed = t->choice != t->present ? adviser_test_of(a, t->choice).failure : NULL;
-    advice_add_line(lines, "FAIL", now != NULL ? now : "");
+    advice_add_line(lines, LABELLED_FAIL, now != NULL ? now : "");
     lines->omits_keep = adviser_needs_repair(a);
     advice_add_verdict(lines, t);
-    advice_add_line(lines, "See one", a->example != NULL ? a->example : "");
+    advice_add_line(lines, LABELLED_SEE_ONE, a->example != NULL ? a->example : "");
     add_causes(lines, a);
     advice_add_fix(lines, t);
     if (changed != NULL)
-        advice_add_line(lines, "FAIL", arena_format(&t->arena, "with the change: %s", changed));
+        advice_add_line(lines, LABELLED_FAIL,
+                        arena_format(&t->arena, "with the change: %s", changed));
     for (const struct addition *one = t->additions; one < t->additions + t->addition_count; one++)
         if (answers_risk(t, one))
-            advice_add_line(lines, "Option", addition_words(a, one));
+            advice_add_line(lines, LABELLED_OPTION, addition_words(a, one));
 }
 
 void adviser_add_evidence(struct advice_lines *lines, struct adviser *a)
@@ -286,12 +281,12 @@ void adviser_add_evidence(struct advice_lines *lines, struct adviser *a)
 void adviser_add_reassurance(struct advice_lines *lines, const struct adviser *a)
 {
     if (a->table.verdict == ADVICE_KEEP && adviser_needs_repair(a))
-        advice_add_line(lines, "Also", "the runs give no reason to change a setting");
+        advice_add_line(lines, LABELLED_NOTE, "the runs give no reason to change a setting");
 }
 
 void adviser_add_budget_hint(struct advice_lines *lines, const struct adviser *a)
 {
-    advice_add_line(lines, "Untried",
+    advice_add_line(lines, LABELLED_UNTRIED,
                     a->request.budget <= DAY ? "--budget 10d allows ten times the runs"
                                              : "a larger --budget allows more runs");
 }
@@ -303,7 +298,7 @@ void adviser_add_rejections(struct advice_lines *lines, struct adviser *a)
         if (!adviser_passes_over(a, f))
             continue;
         const struct rival rival = rule_rival(&a->table, f->candidate);
-        advice_add_line(lines, "Rejected", rival_words(&a->table, &rival));
+        advice_add_line(lines, LABELLED_TRIED, rival_words(&a->table, &rival));
     }
 }
 
@@ -328,13 +323,14 @@ void adviser_add_additions(struct advice_lines *lines, struct adviser *a)
 {
     const struct advice_table *t = &a->table;
     for (const struct addition *one = t->additions; one < t->additions + t->addition_count; one++) {
-        /* Without a choice, the line "Fix" has named these changes. */
-        const char *needed = t->verdict == ADVICE_KEEP ? "Effect" : "Then";
+        /* Without a choice, the line "Fix" has named the needed changes. */
+        const bool follows_fix = !one->is_optional && t->verdict != ADVICE_KEEP;
         if (!answers_risk(t, one))
-            advice_add_line(lines, one->is_optional ? "Option" : needed, addition_words(a, one));
+            advice_add_line(lines, follows_fix ? LABELLED_THEN : LABELLED_OPTION,
+                            addition_words(a, one));
     }
     if (a->option != NULL)
-        advice_add_line(lines, "Option", option_words(a));
+        advice_add_line(lines, LABELLED_OPTION, option_words(a));
 }
 
 /* ---- JSON ------------------------------------------------------------------------------------ */

@@ -25,9 +25,9 @@ struct advice_lines review_lines(const struct review *r)
     struct advice_lines lines = survey_lines(r->survey, r->is_unrecognised ? UNRECOGNISED : "");
     struct builder b;
     answer_write_tolerance(builder_open(&b, r->arena), r->survey);
-    advice_add_line(&lines, "Also", builder_close(&b));
+    advice_add_line(&lines, LABELLED_NOTE, builder_close(&b));
     if (scenario_has_client(r->scenario))
-        advice_add_line(&lines, "Untried",
+        advice_add_line(&lines, LABELLED_UNTRIED,
                         "lost writes: the trials are too short for the client to read back; "
                         "`conclave hunt` can find them");
     return lines;
@@ -87,7 +87,7 @@ static void write_repair(FILE *out, const struct review *r)
 {
     const struct advice_lines lines = adviser_lines(r->adviser);
     for (unsigned i = 0; i < lines.count; i++)
-        if (strcmp(lines.all[i].label, "Repair") == 0)
+        if (lines.all[i].label == LABELLED_REPAIR || lines.all[i].label == LABELLED_REMEDY)
             fprintf(out, ". First %s", lines.all[i].text);
 }
 

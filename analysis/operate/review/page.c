@@ -91,9 +91,16 @@ static void put_change(const struct writer *w, unsigned index)
     sheet_put_html(p, "</div>\n");
 }
 
-static bool is_among(const char *label, const char *labels)
+static bool is_about_problem(enum line_label label)
 {
-    return strstr(labels, label) != NULL;
+    return label <= LABELLED_PROBLEM || label == LABELLED_NO_FIX || label == LABELLED_UNSURE
+           || label == LABELLED_UNTRIED;
+}
+
+static bool is_about_change(enum line_label label)
+{
+    return label == LABELLED_FIX || label == LABELLED_HELPS || label == LABELLED_THEN
+           || label == LABELLED_OPTION;
 }
 
 /* The changes have their own parts, and the table of timeouts comes later. */
@@ -101,15 +108,13 @@ static void put_advice(const struct sheet *p, const struct review *r)
 {
     const struct advice_lines lines = review_lines(r);
     for (const struct advice_line *line = lines.all; line < lines.all + lines.count; line++) {
-        const bool is_problem
-            = is_among(line->label, "Confirm, FAIL, Problem, No fix, Unsure, Untried");
         const unsigned index = (unsigned) (line - lines.all);
-        if (strcmp(line->label, "Also") == 0)
+        if (line->label == LABELLED_NOTE)
             sheet_put_marked(p, SHEET_PARAGRAPH,
                              arena_format(p->arena, "%c%s.", toupper((unsigned char) *line->text),
                                           line->text + 1));
-        else if (!is_among(line->label, "Fix, Helps, Then, Option"))
-            sheet_put_marked(p, is_problem ? SHEET_PROBLEM : SHEET_PARAGRAPH,
+        else if (!is_about_change(line->label))
+            sheet_put_marked(p, is_about_problem(line->label) ? SHEET_PROBLEM : SHEET_PARAGRAPH,
                              advice_sentences(r->table, &lines, index, index + 1, ""));
     }
 }

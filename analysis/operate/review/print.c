@@ -76,10 +76,9 @@ static void print_one(const struct reviews *all)
         text_line("Each change fits the present files. Review them again after you have made one.");
 }
 
-static bool is_about_gap(const char *label)
+static bool is_about_gap(enum line_label label)
 {
-    return strcmp(label, "Confirm") == 0 || strcmp(label, "Unsure") == 0
-           || strcmp(label, "Untried") == 0;
+    return label == LABELLED_CONFIRM || label == LABELLED_UNSURE || label == LABELLED_UNTRIED;
 }
 
 void reviews_print_variant(const struct reviews *all, const struct review *r)
@@ -92,7 +91,7 @@ void reviews_print_variant(const struct reviews *all, const struct review *r)
     /* The table of all variants has what the cluster survives. */
     for (const struct advice_line *line = lines.all; line < lines.all + lines.count; line++)
         if (is_about_gap(line->label))
-            text_printf("  %s: %s.\n", line->label, line->text);
+            text_printf("  %s.\n", advice_line_words(r->table, line));
     for (const struct change *c = r->changes.list; c < r->changes.list + r->changes.count; c++)
         text_printf("  %s %u:  %s\n", change_kind(c), c->number, c->name);
     (void) fflush(text_out());

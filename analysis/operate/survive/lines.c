@@ -26,7 +26,7 @@ bool survey_is_complete(const struct survey *survey)
     return is_complete;
 }
 
-static void add_written(struct advice_lines *lines, const char *label, const struct survey *v,
+static void add_written(struct advice_lines *lines, enum line_label label, const struct survey *v,
                         void (*write)(FILE *out, const struct survey *v))
 {
     struct builder b;
@@ -143,9 +143,9 @@ static void add_fatal(struct advice_lines *lines, const struct survey *v)
     for (size_t i = 0; i < v->case_count; i++)
         if (case_begins_line(v, i, &line) && outcome_is_fatal(&line) && case_repeated(v, i) == i
             && count++ < FATAL_LINES_MAX)
-            advice_add_line(lines, "Also", fatal_words(v, i, &line));
+            advice_add_line(lines, LABELLED_NOTE, fatal_words(v, i, &line));
     if (count > FATAL_LINES_MAX)
-        advice_add_line(lines, "Also",
+        advice_add_line(lines, LABELLED_NOTE,
                         arena_format(v->arena,
                                      "does not survive %u more; see the table of failures",
                                      count - FATAL_LINES_MAX));
@@ -212,16 +212,17 @@ static void add_late_problems(struct advice_lines *lines, const struct survey *v
     uint64_t unfixed = 0;
     for (unsigned i = 0; i < t->finding_count; i++)
         unfixed |= t->findings[i].fix == NULL ? FINDING_BIT(i) & survey_problems(v) : 0;
-    advice_add_line(lines, "Problem", findings_words(t, survey_problems(v)));
+    advice_add_line(lines, LABELLED_PROBLEM, findings_words(t, survey_problems(v)));
     if (t->addition_count > 0 && !t->additions[0].is_optional)
-        advice_add_line(lines, "Fix", changes_options(t, &survey_needed_candidate(v)->changes));
+        advice_add_line(lines, LABELLED_FIX,
+                        changes_options(t, &survey_needed_candidate(v)->changes));
     if (unfixed != 0)
         advice_add_line(
-            lines, budget_left_out(t->bench.budget, PART_FIXES) ? "Unsure" : "No fix",
+            lines, budget_left_out(t->bench.budget, PART_FIXES) ? LABELLED_UNSURE : LABELLED_NO_FIX,
             arena_format(v->arena, "no change that was tried fixes %s",
                          unfixed == survey_problems(v) ? "this" : findings_words(t, unfixed)));
     if (unfixed != 0)
-        advice_add_line(lines, "Untried", advice_longer_timeouts(t, unfixed));
+        advice_add_line(lines, LABELLED_UNTRIED, advice_longer_timeouts(t, unfixed));
 }
 
 const struct candidate *survey_needed_candidate(const struct survey *survey)
@@ -237,13 +238,13 @@ struct advice_lines survey_lines(const struct survey *survey, const char *doubt)
 {
     const struct advice_lines advice = adviser_lines(survey->adviser);
     struct advice_lines lines = {.count = 0};
-    add_written(&lines, "Confirm", survey, write_question);
-    advice_add_line(&lines, "Unsure", doubt);
+    add_written(&lines, LABELLED_CONFIRM, survey, write_question);
+    advice_add_line(&lines, LABELLED_UNSURE, doubt);
     /* A goal that fails in the user's own scenario comes first. */
-    const bool fails_first = advice.count > 0 && strcmp(advice.all[0].label, "FAIL") == 0;
+    const bool fails_first = advice.count > 0 && advice.all[0].label == LABELLED_FAIL;
     if (fails_first)
         advice_add_line(&lines, advice.all[0].label, advice.all[0].text);
-    add_written(&lines, "FAIL", survey, write_unmet);
+    add_written(&lines, LABELLED_FAIL, survey, write_unmet);
     if (survey->adviser->table.verdict == ADVICE_KEEP)
         add_late_problems(&lines, survey);
     const bool may_reassure = lines.count == 0 && survey->verdict.failure == NULL
@@ -254,26 +255,26 @@ struct advice_lines survey_lines(const struct survey *survey, const char *doubt)
     for (unsigned i = fails_first; i <= advice.count; i++) {
         if (i == advice.before_grid && !is_outdated)
             lines.grid = advice.grid;
-        if (i < advice.count && (may_reassure || strcmp(advice.all[i].label, "Keep") != 0))
+        if (i < advice.count && (may_reassure || advice.all[i].label != LABELLED_KEEP))
             advice_add_line(&lines, advice.all[i].label, advice.all[i].text);
     }
     if (may_reassure)
         adviser_add_reassurance(&lines, survey->adviser);
     if (survey->adviser->request.ignores_faults
         && has_any_fault(survey->adviser->request.table.scenario))
-        advice_add_line(&lines, "Untried",
+        advice_add_line(&lines, LABELLED_UNTRIED,
                         "the scenario's own faults; `conclave review` runs them");
     if (survey->adviser->omits_rate_objective)
-        advice_add_line(&lines, "Untried",
+        advice_add_line(&lines, LABELLED_UNTRIED,
                         "the objective on false failovers; `conclave run` tests it");
     if (survey->adviser->budget.untried != 0)
         adviser_add_budget_hint(&lines, survey->adviser);
     adviser_add_additions(&lines, survey->adviser);
-    add_written(&lines, "Unsure", survey, write_instability);
-    add_written(&lines, "Also", survey, write_survived);
+    add_written(&lines, LABELLED_UNSURE, survey, write_instability);
+    add_written(&lines, LABELLED_NOTE, survey, write_survived);
     add_fatal(&lines, survey);
-    add_written(&lines, "Also", survey, write_lost_writes);
-    add_written(&lines, "Also", survey, write_unsafe_by_design);
-    add_written(&lines, "Also", survey, write_crash);
+    add_written(&lines, LABELLED_NOTE, survey, write_lost_writes);
+    add_written(&lines, LABELLED_NOTE, survey, write_unsafe_by_design);
+    add_written(&lines, LABELLED_NOTE, survey, write_crash);
     return lines;
 }

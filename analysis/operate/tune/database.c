@@ -41,12 +41,11 @@ bool tune_store(struct tune *t, struct store *store, uint64_t *runs, struct fail
     const char *headline
         = table->verdict == ADVICE_CHANGE
               ? arena_format(&table->arena, "Choose %s", candidate_name(table, t->best))
-              : arena_format(&table->arena, "%s: %s", last->label, last->text);
+              : advice_line_words(table, last);
     const bool keeps = table->verdict == ADVICE_KEEP && !t->lines.omits_keep;
     const struct stored_advice advice
         = {t->answer, t->best != NULL ? candidate_name(table, t->best) : NULL,
-           keeps ? "Keep the settings" : headline,
-           advice_verdict_keys[table->verdict]};
+           keeps ? "Keep the settings" : headline, advice_verdict_keys[table->verdict]};
     /* The first variant is the baseline of a report. */
     bool good = store_begin(store, failure);
     for (unsigned i = 0; i < t->adviser.shown_count && good; i++)

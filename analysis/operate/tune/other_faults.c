@@ -108,11 +108,11 @@ static void add_condition(struct tune *t, unsigned others)
 {
     struct builder b;
     FILE *out = builder_open(&b, &t->adviser.table.arena);
-    fputs("the fault was ", out);
+    fputs("this holds only if the fault was ", out);
     possible_faults_write(out, logs_of(t)->assumed_faults, " or ");
     fputs("; the answer can differ for ", out);
     possible_faults_write(out, others, " or ");
-    advice_add_line(&t->lines, "Only if", builder_close(&b));
+    advice_add_line(&t->lines, LABELLED_NOTE, builder_close(&b));
 }
 
 /* The choice can be about another problem, so the assumed fault is named by its effect, too. */
@@ -128,7 +128,7 @@ static void add_effects(struct tune *t)
         possible_faults_write(out, t->other_faults.with[e],
                               e <= EFFECT_MITIGATES ? " and " : " or ");
     }
-    advice_add_line(&t->lines, "Also", builder_close(&b));
+    advice_add_line(&t->lines, LABELLED_NOTE, builder_close(&b));
 }
 
 bool tune_try_other_faults(struct tune *t, struct failure *failure)

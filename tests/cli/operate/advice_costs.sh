@@ -14,14 +14,14 @@ omits 'follower isolated' 'no recovery'
 echo '{algorithm: lease, lease: {lease_duration: 4s, renew_deadline: 2s, retry_period: 500ms}, cluster: {nodes: 3}, network: {transport: datagram},
   duration: 150s, faults: [{at: 20s, for: 100s, busy: store, delay: "lognormal(700ms, 0.7)"}]}' >s.yaml
 ends_with 0 why s.yaml --seed 1
-matches '^Remains .*[0-9] in [0-9.]+ min instead of [0-9.]+ in [0-9.]+ s'
+matches '^Risk .*[0-9] in [0-9.]+ min instead of [0-9.]+ in [0-9.]+ s'
 
 # A holder that steps down adds downtime, although less than a failover.
 echo '{system: redis_lock, redis_lock: {timeout: 30, renew_interval: 10s, steps_down: never}, cluster: {nodes: 2},
   duration: 4m, workload: {interval: 1s}, faults: [{at: 60s..70s, for: 47s, kill: store}], expect: [split_brain == 0]}' >s.yaml
 ends_with 0 why s.yaml
 matches '^Cost +the mean downtime or write outage of a run rises'
-omits Remains
+omits Risk
 ends_with 0 why s.yaml --json && is 'changes[0].verdict' fix && is 'cures[0].remains' '["outage","leader_changes"]'
 
 # It also needs its store.

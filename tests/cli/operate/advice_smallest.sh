@@ -70,17 +70,17 @@ ends_with 0 why s.yaml
 matches '^Trade +--set mongodb.electionTimeoutMillis=5000$'
 omits '1.5 times as severe'
 
-# `Remains` names a limit on outages that the fix meets only with the faults as written.
+# `Risk` names a limit on outages that the fix meets only with the faults as written.
 echo '{system: consul, consul: {raft_multiplier: 1}, cluster: {nodes: 3}, duration: 2m, expect: [downtime.max < 5s],
   faults: [{at: 20s, for: 50s, crash: follower}, {at: 30s, for: 25s, latency: 400ms..700ms}]}' >s.yaml
 ends_with 0 tune s.yaml --vary consul.raft_multiplier=1..3
-matches '^Remains +downtime.max < 5s fails with faults 1.5 times as severe, in'
+matches '^Risk +downtime.max < 5s fails with faults 1.5 times as severe, in'
 
 # Without a fix, a goal is said to fail, and a value at the end of its range has untried ones above it.
 echo '{system: keepalived, cluster: {nodes: 3}, duration: 150s, workload: {interval: 200ms},
   faults: [{at: 15s, for: 4s, isolate: leader}, {at: 30s, for: 60s, loss: 35%}], expect: [split_brain == 0]}' >s.yaml
 ends_with 0 why s.yaml
-matches '^No fix .* meets split_brain == 0 without' '^Remains +split_brain == 0 fails, if' 'down_timer_adverts above 10'
+matches '^No fix .* meets split_brain == 0 without' '^Risk +split_brain == 0 fails, if' 'down_timer_adverts above 10'
 
 # The present settings have the split brain of an isolated leader as often, so it is no cost.
 echo '{algorithm: raft, duration: 5m, cluster: {nodes: 3}, workload: {interval: 100ms, acknowledged_by: resource},
@@ -94,13 +94,13 @@ holds "j ->> '\$.cures[0].cost' NOT LIKE '%split brain%'"
 ends_with 0 why quorum-count --variant 'count 2' --json
 fix_is raft.quorum=majority
 ends_with 1 review quorum-count --variant 'count 2'
-matches '^Then .*workload.guard=quorum'
+matches '^Option +then .*workload.guard=quorum'
 
 # A fix that works around a setting names it, and the trial that fails if it is only undone.
 echo '{system: mongodb, mongodb: {arbiters: 1}, duration: 3m, cluster: {nodes: 3, priorities: {n1: 1, n2: 0}},
   workload: {interval: 250ms}}' >s.yaml
 ends_with 0 tune s.yaml
-matches '^Cause +priority 0 on n2$' '^Needed +with only equal priorities: lost writes'
+matches '^Cause +priority 0 on n2$' '^Tried +with only equal priorities: lost writes'
 echo '{algorithm: raft, duration: 1m, cluster: {nodes: 3, overrides: {n3: {raft.election_timeout: 500ms..1s}}},
   raft: {election_timeout: 3s..6s, heartbeat_interval: 100ms, pre_vote: true, check_quorum: true},
   network: {latency: 1ms, links: [{between: [n3, n1], latency: 600ms}, {between: [n3, n2], latency: 600ms}]}}' >s.yaml

@@ -96,7 +96,7 @@ is_large_sample || exit 0
 ask review mongodb-day.yaml --jobs 1
 cmp "$work/out" "$work/parallel" || fail 'the end of the budget depends on the number of jobs'
 ends_with 0 survive mongodb-day.yaml
-says 'Untried' 'electionTimeoutMillis'
+says 'not tried' 'electionTimeoutMillis'
 omits 'survives the|^Keep'
 ends_with 1 survive mongodb-day.yaml --require 'safety_violations == 0'
 

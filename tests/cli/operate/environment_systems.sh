@@ -120,7 +120,7 @@ scenario '{duration: 10m, system: kubernetes, kubernetes: {leader-elect-lease-du
 ask tune "$work/a.yaml"
 repairs 's1%n1'
 is ruling no_cure
-says 'Untried: shorter timeouts'
+says 'not tried: shorter timeouts'
 
 # A dead member is named even if the cluster copes with it. A fault that `logs` has guessed is called assumed.
 scenario '{duration: 1m, system: etcd, cluster: {nodes: 3}, faults: [{at: 20s, crash: n1}]}'

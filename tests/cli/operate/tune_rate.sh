@@ -26,7 +26,7 @@ is 'faster[0]' failure_timeout=5s
 again --set failure_timeout=20s --require 'write_outage.max < 4s' --vary failure_timeout=2s..20s
 holds "NOT j ->> 'found' AND j -> 'cures' NOT GLOB '*\"[234]s\"*'"
 ends_with 0 survive a.yaml --set failure_timeout=20s
-omits '^(Fix|Trade|Helps) '
+omits '^(Fix|Trade|Option +only helps:) '
 
 # The rate also decides below the vendors' range, which begins at 5 s for a lock.
 tune "algorithm: lock, failure_timeout: 1s, workload: {guard: fencing}, hiccups: [{pause: all, every: exponential(5m), for: 1s..1.5s}]"
@@ -52,4 +52,29 @@ holds "j -> '\$.cures[0].settings' LIKE '%raft.heartbeat_interval\",%\"400ms\"%'
 tune "system: etcd, etcd: {election-timeout: 3000}, faults: [{at: 20s, for: 20s, crash: leader}],
     hiccups: [{pause: all, every: exponential(2m), for: 'lognormal(250ms, 0.7)'}]" --set network.loss=0.05% --set network.latency=1ms..2ms
 holds "j ->> '\$.findings[0].trouble' LIKE '%pause%' AND j ->> '\$.findings[0].trouble' NOT LIKE '% and %'"
+
+# A timeout that meets the limit is a fix, and its downtime is its cost, even if the stalls are outages by themselves.
+tune "system: kafka, faults: [{every: 32s..50s, for: 1500ms..3s, pause: leader}]" --set duration=3m
+is ruling choose && is 'set[0]' kafka.controller.quorum.fetch.timeout.ms=4000
+holds "j ->> '\$.cures[0].cost' <> ''"
+ends_with 0 why a.yaml --set duration=3m --seed 1 --json
+is 'changes[0].verdict' fix && is 'changes[0].set[0]' kafka.controller.quorum.fetch.timeout.ms=4000
+ends_with 0 why a.yaml --set duration=3m --seed 1
+[ "$(grep -c '^Problem' out)" = 1 ] || fail "not one line Problem"
+
+# The split brain of stalls and loss vetoes no timeout of keepalived, but that of a partition does.
+vip='system: keepalived'
+two=(--set 'cluster={nodes: 2, priorities: {n1: 150, n2: 100}}')
+tune "$vip, hiccups: [{pause: all, every: exponential(6h), for: 1s..3.5s}]" "${two[@]}"
+is ruling choose && is 'set[0]' keepalived.advert_int=2
+again "${two[@]}" --set 'faults=[{at: 20s, for: 30s, partition: [[n1], [n2]]}]'
+is ruling no_cure
+again "${two[@]}" --set 'expect=[split_brain == 0]' --set hiccups.0.every=2m
+is ruling choose && is 'set[0]' keepalived.advert_int=2
+tune "$vip" "${two[@]}" --set network.loss=100%
+is ruling no_cure
+again "${two[@]}" --set network.loss=30%
+is ruling choose && is 'set[0]' keepalived.down_timer_adverts=15 # 0.3¹⁰ a second is 15 a month
+again "${two[@]}" --set network.loss=30% --set keepalived.down_timer_adverts=15
+holds "j ->> 'ruling' <> 'no_cure' AND j -> 'set' NOT LIKE '%advert%'"
 echo "the rate chooses the timeout"

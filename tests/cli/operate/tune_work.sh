@@ -36,12 +36,12 @@ holds "j -> 'set' = '[\"workload.guard=fencing\"]' AND j ->> 'notes' LIKE '%work
 echo '{system: kubernetes, kubernetes: {identity: node}, cluster: {nodes: 1}, duration: 10m, workload: {interval: 1s},
   faults: [{at: 60s..70s, for: 30s, pause: store}, {when: any leads, at: 60s, until: 110s, hang: it}]}' >s.yaml
 ends_with 0 tune s.yaml --json
-holds "j ->> 'notes' LIKE '%Untried:%faults.1%'"
+holds "j ->> 'notes' LIKE '%not tried:%faults.1%'"
 
 # What remains comes with a seed that shows it.
 echo '{algorithm: lease, lease: {retry_period: 5s}, cluster: {nodes: 3}, duration: 10m, network: {transport: tcp}, workload: {interval: 1s},
   faults: [{at: 60s..70s, hang: leader}]}' >s.yaml
 ends_with 0 why s.yaml
-seed=$(sed -n 's/^Remains .*(seed \([0-9]*\))$/\1/p' out)
+seed=$(sed -n 's/^Risk .*(seed \([0-9]*\))$/\1/p' out)
 in_full 0 run s.yaml --set workload.watchdog=20s --seed "$seed"
 matches '^WARN +(downtime|write_outage).total'

@@ -48,8 +48,8 @@ prints shrink --for 'messages > 0' -o '-small one.yaml' -- "$file"
 # `why` prints its fix as options, and `run` takes them for the same scenario or stored run.
 takes_fix() {
     ends_with 0 why --set 'expect=[]' -- "$@"
-    matches '^(Fix|Trade|Helps) +--set '
-    echo "conclave run $(sed -nE 's/^(Fix|Trade|Helps) +//p' out) -- ${*@Q}" >>waiting
+    matches '^(Fix|Trade|Option +only helps:) +--set '
+    echo "conclave run $(sed -nE 's/^(Fix|Trade|Option +only helps:) +//p' out) -- ${*@Q}" >>waiting
 }
 takes_fix "$file"
 takes_fix "$db" 1

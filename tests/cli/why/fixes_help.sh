@@ -44,14 +44,14 @@ ask && is 'changes[0].set' '["raft.pre_vote=true"]'
 scenario 'algorithm: lease' 'lease: {lease_duration: 6s, renew_deadline: 4s, retry_period: 1s}' 'cluster: {nodes: 2}' 'duration: 2m' \
     'faults: [{at: 20s, for: 70s, loss: 40%}]'
 ends_with 0,1 why s.yaml
-matches '^Cost .*a failover takes .*no new leader if the leader crashes' && omits 'Remains.*no new leader'
+matches '^Cost .*a failover takes .*no new leader if the leader crashes' && omits 'Risk.*no new leader'
 
 # ---- A warning that remains has the values of the fix ----
 scenario 'algorithm: lease' 'cluster: {nodes: 2}' 'duration: 2m' 'workload: {interval: 1s}' 'expect: [split_brain == 0]' \
     'lease: {lease_duration: 20s, renew_deadline: 14s, request_timeout: 5s, retry_period: 1s, enforce_deadline: false}' \
     'faults: [{at: 30s..35s, for: 60s, isolate: leader}]'
 ends_with 0,1 why s.yaml --seed 1
-matches '^Fix .*request_timeout=2s' && matches '^Remains .* up to 21s'
+matches '^Fix .*request_timeout=2s' && matches '^Risk .* up to 21s'
 
 # ---- Shuffled priorities are fixed settings, and the number of jobs changes no advice ----
 scenario 'algorithm: raft' 'cluster: {nodes: 3, priorities: shuffled}' 'duration: 30s' 'faults: [{every: 2s, for: 1s, isolate: follower}]'

@@ -73,4 +73,4 @@ matches '^Cause +[^`]*`faults\.2`'
 # Without fixed settings, nothing searches for a fix, and the output says so.
 echo '{extends: return.yaml, draw: {network.latency: [1ms, 2ms]}}' >drawn.yaml
 ends_with 0,1 why drawn.yaml --set 'faults=[{at: 5s, for: 10s, isolate: leader}]'
-matches '^Untried .*draw'
+matches '^Note +not tried: .*draw'

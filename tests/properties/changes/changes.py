@@ -27,7 +27,7 @@ FIRST_FRESH_SEED = 5001
 # The budget, and the cells that the last row may still fill: each fix is verified in up to 200 runs.
 # The estimates of false failovers have three more budgets, and the last one can take a fourth.
 EVENTS_MAX = 5 * 120_000_000 + 20_000_000
-LABELS = {"fix": ["Fix"], "trade_off": ["Trade"], "helps": ["Fix", "Helps"]}
+LABELS = {"fix": ["Fix"], "trade_off": ["Trade"], "helps": ["Fix", "Option"]}
 # The rows of the text's table that count the runs in which a metric is above 0.
 COUNTED = {"an election storm": "storms"}
 # Each with about its timeout, in milliseconds.
@@ -108,11 +108,11 @@ class Case:
 
     def check_text(self, row: Any, as_written: Any, counts: Counter[str]) -> None:
         text = self.ask("why", "--all")
-        fix = re.search(r"^(Fix|Trade|Helps) +(--set .*)\n((?: .*\n)*)", text, re.M)
+        fix = re.search(r"^(Fix|Trade|Option) +(?:only helps: )?(--set .*)\n((?: .*\n)*)", text, re.M)
         assert fix and shlex.split(fix[2])[1::2] == row["set"], f"the text lacks {row['set']}"
         assert fix[1] in LABELS[row["verdict"]], f"the text has {fix[1]} for the verdict {row['verdict']}"
         if fix[1] == "Fix" and row["verdict"] != "fix":
-            assert re.search("^(Remains|Cost) ", text, re.M), "the text hides that the fix only helps"
+            assert re.search("^(Risk|Cost) ", text, re.M), "the text hides that the fix only helps"
         for symptom, now, changed in re.findall(r"^ +runs with (.*?)  +(\d+ of \d+) +(\d+ of \d+)$", fix[3], re.M):
             if symptom not in COUNTED:
                 continue
