@@ -149,6 +149,7 @@ static const struct topic topics[] = {
      "  - An undecided or untested goal is missed. A variant that tolerates no failure is out if\n"
      "    the runs have a crash or a partition.\n"
      "  - Safe by design means a guard, and an algorithm that guarantees one leader per term.\n"
+     "    Without any outage, stall or loss, a variant without a guard can still get a star.\n"
      "  - If all variants have too many false failovers at the same timeout, a rate below a\n"
      "    third of another one wins, and then the downtime. At different timeouts, none wins.\n"
      "  - The timeouts of a variant are the values of a --vary key that changes the election\n"

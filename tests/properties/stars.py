@@ -36,7 +36,7 @@ def cells_of(table: str, are_rivals_columns: bool) -> list[Cell]:
     return cells
 
 
-def check_stars(cells: list[Cell], is_more_better: bool, are_timeouts: bool) -> None:
+def check_stars(cells: list[Cell], is_more_better: bool, are_timeouts: bool, unguarded: set[str]) -> None:
     sign = -1 if is_more_better else 1
     unsafe = {cell.rival for cell in cells if "!" in cell.signs}
     for star in (cell for cell in cells if "*" in cell.signs):
@@ -45,7 +45,7 @@ def check_stars(cells: list[Cell], is_more_better: bool, are_timeouts: bool) -> 
             assert not unsafe and "~" not in star.signs, f"{star} has no margin"
             continue
         for other in cells:
-            if other.condition == star.condition and other.rival not in unsafe and not other.signs:
+            if other.condition == star.condition and other.rival not in unsafe | unguarded and not other.signs:
                 assert not sign * other.value <= sign * star.value, f"{other} is as good as {star}"
 
 
@@ -85,6 +85,8 @@ def check_sweep(conclave: str, seed: int) -> str:
     are_rivals_columns = draw.random() < 0.5
     series, x = (rivals, condition) if are_rivals_columns else (condition, rivals)
     factors = [f"--vary={factor}" for factor in (rivals, condition, "faults.0.for=10s,20s")]
+    if seed % 2 == 1:  # with fencing, the lease competes with Raft
+        factors.append("--set=workload.guard=fencing")
     subprocess.run([conclave, "sweep", "crash.yaml", *factors, "--runs=25", f"--db={seed}.db", "--quiet"], check=True)
     view = [f"--series={series.split('=')[0]}", f"--x={x.split('=')[0]}", *(f"--metric={name}" for name in metrics)]
     text = subprocess.check_output([conclave, "compare", f"{seed}.db", "--format=markdown", *view], text=True)
@@ -92,10 +94,11 @@ def check_sweep(conclave: str, seed: int) -> str:
     if paragraphs[0].startswith("- "):
         headline += "\n" + paragraphs.pop(0)
     are_timeouts = rivals.startswith("failure_timeout")
+    unguarded = set(" ".join(re.findall(r"^- (.*) (?:is|are) not safe by design", headline, re.MULTILINE)).split())
     titles, tables = paragraphs[::2], paragraphs[1::2][:max(len(metrics), 1)]
     print(f"seed {seed}", headline, *tables, sep="\n")
     for title, table in zip(titles, tables):
-        check_stars(cells_of(table, are_rivals_columns), title.startswith("Availability"), are_timeouts)
+        check_stars(cells_of(table, are_rivals_columns), title.startswith("Availability"), are_timeouts, unguarded)
     first = cells_of(tables[0], are_rivals_columns)
     if not are_timeouts:  # the lines name ranges of timeouts
         check_headline(headline, first)

@@ -66,18 +66,20 @@ static bool share_design(const struct sorting *s, uint32_t a, uint32_t b)
  * renew deadline do. If two of them differ at the same timeout, another time is being compared. */
 static const bool *find_named_timeouts(struct arena *arena, const struct sorting *s)
 {
-    bool *is_timeout = arena_array(arena, s->groups->count, sizeof *is_timeout);
-    uint32_t *designs = arena_array(arena, s->groups->count, sizeof *designs);
-    for (uint32_t i = 0; i < s->groups->count; i++) {
-        designs[i] = first_like(s, i, share_design);
-        is_timeout[i] = true;
-        for (uint32_t k = designs[i]; k < i; k++)
-            if (designs[k] == designs[i] && share_timeout(s, k, i))
-                is_timeout[designs[i]]
-                    &= s->all[k].fingerprint.setup == s->all[i].fingerprint.setup;
+    const uint32_t count = s->groups->count;
+    uint32_t *designs = arena_array(arena, count, sizeof *designs);
+    bool *varies = arena_array(arena, count, sizeof *varies);
+    bool *has_other_time = arena_array(arena, count, sizeof *has_other_time);
+    for (uint32_t i = 0; i < count; i++) {
+        const uint32_t design = designs[i] = first_like(s, i, share_design);
+        varies[design] |= !share_timeout(s, design, i);
+        for (uint32_t k = design; k < i; k++)
+            has_other_time[design] |= designs[k] == design && share_timeout(s, k, i)
+                                      && s->all[k].fingerprint.setup != s->all[i].fingerprint.setup;
     }
-    for (uint32_t i = 0; i < s->groups->count; i++)
-        is_timeout[i] = is_timeout[designs[i]];
+    bool *is_timeout = arena_array(arena, count, sizeof *is_timeout);
+    for (uint32_t i = 0; i < count; i++)
+        is_timeout[i] = varies[designs[i]] && !has_other_time[designs[i]];
     return is_timeout;
 }
 
@@ -159,6 +161,7 @@ static struct entrant entrant_of(const struct verdict *v, const struct contender
                             .stays_down
                             = never_led || problems_have(&c->problems, PROBLEM_STAYS_DOWN),
                             .has_storms = c->sums.storms.runs > 0,
+                            .is_idle = v->study.kind == STUDY_OF_MESSAGES && t->is_calm,
                             .keeps_leader = !problems_have(&c->problems, PROBLEM_LEADER_CHANGES),
                             .fails_over_late = v->facts[group].defect == DEFECT_NO_FAILOVER,
                             .needs_guard = needs_guard,

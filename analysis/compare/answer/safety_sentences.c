@@ -38,8 +38,7 @@ static const char *about_guard(const struct telling *t, uint32_t choice)
         return NULL;
     return traits->guard == GUARD_FENCING
                ? "It is safe only if your storage rejects writes with an older fencing token."
-               : "Only writes through its log are safe: a stale leader can still write to outside "
-                 "storage.";
+               : "Only writes through its log are safe, not those to outside storage.";
 }
 
 void tell_risks_of_choice(const struct telling *t, uint32_t choice)
@@ -132,11 +131,14 @@ static void tell_design_gap(const struct telling *t, bool needs_guard)
         has_shown_it |= t->entrants[i].has_everyday_split_brain;
         can_fence |= needs_guard && !t->entrants[i].may_share_terms;
     }
-    if (gap != NULL)
+    if (gap != NULL && t->verdict->outcome.condition_count > 1)
+        telling_add_detail(t, TEXT("%s %s not safe by design.", telling_names(t, out),
+                                   out.count == 1 ? "is" : "are"));
+    else if (gap != NULL)
         telling_add_detail(t, TEXT("%s %s%s not safe by design: %s.", telling_names(t, out),
                                    has_shown_it ? "" : "showed no split brain here, but ",
                                    out.count == 1 ? "is" : "are", gap));
-    if (can_fence && can_set_guard(t))
+    if (can_fence && can_set_guard(t) && t->verdict->outcome.condition_count == 1)
         t->verdict->suggests_fencing = true;
 }
 

@@ -86,6 +86,8 @@ static const char *about_rivals(const struct telling *t, uint32_t choice)
     if (has_rival_within(t, choice, OUT_DESIGN, OUT_DESIGN)
         || !has_rival(t, choice, OUT_STAYS_DOWN))
         return NULL;
+    if (t->verdict->too_short == choice && has_rival(t, choice, OUT_SHORT_TIMEOUT))
+        return "The other variants have far more false failovers.";
     if (t->verdict->timeout_key == NULL)
         return "No other variant passes.";
     return TEXT("No timeout of %s passes.", telling_names(t, safe_rivals(t, choice)));

@@ -14,7 +14,10 @@ YAML
 
 # Unequal timeouts decide the downtime, but not the messages of an election.
 sweep two 1..20 --vary algorithm=raft,bully
+begins 'Choose raft' # it is safe by design
+sweep two 1..20 --vary algorithm=raft,bully --replace --set workload.guard=none
 begins 'No choice: bully has the least downtime, but also a shorter timeout'
+sweep two 1..20 --vary algorithm=raft,bully --replace --set workload.guard=fencing --set bully.require_majority=true
 ends_with 0 compare two.db --metric messages_per_election --json
 is '[0].choice' algorithm=raft
 ends_with 0 compare two.db --metric invariant_violations; says 'invariant violations'; omits safety_violations

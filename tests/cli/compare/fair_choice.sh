@@ -59,8 +59,8 @@ sweep systems 40 --vary system=etcd,consul --set etcd.election-timeout=1100 --se
 chooses system=etcd
 
 # ---- Each answer names what it is about ----
-sweep crash 20 --vary algorithm=raft,lease --set cluster.nodes=9
-says 'lease ties with raft'
+sweep crash 20 --vary algorithm=raft,lease --set cluster.nodes=9 --set workload.guard=none
+says 'raft ties with lease'
 flaky=(--set 'faults=[{at: 2s..3s, every: 1m, isolate: follower, for: 3s}, {at: 9s, crash: leader}]' --vary 'raft.pre_vote=false,true')
 sweep crash 10 "${flaky[@]}" --vary failure_timeout=150ms,300ms
 chooses 'raft.pre_vote=true, failure_timeout=150ms'
@@ -70,6 +70,9 @@ sweep crash 20 --vary failure_timeout=100ms,1s --vary network.latency=1ms,80ms
 says 'One case has no star'
 
 # ---- An algorithm that ignores `failure_timeout` neither wins nor loses by speed ----
+sweep crash 20 --vary algorithm=raft,vrrp
+chooses algorithm=raft
+echo 'workload: {guard: none}' >>crash.yaml # from here on, no variant is safe by design
 sweep crash 20 --vary algorithm=raft,vrrp
 chooses_nothing
 ends_with 0 compare crash.db --prefer downtime.total

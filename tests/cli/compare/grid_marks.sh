@@ -36,7 +36,7 @@ failure_timeout: 1s
 faults:
   - {at: 10s..12s, wait_for_leader: true, crash: leader}
 END
-ends_with 0 sweep crash.yaml --vary algorithm=raft,lease --vary network.latency=10ms,50ms,100ms --runs 100
+ends_with 0 sweep crash.yaml --vary algorithm=raft,lease --vary network.latency=10ms,50ms,100ms --runs 100 --set workload.guard=fencing
 matches '^Downtime per run \(100 runs each\):$' '^  lease .* no leader x$' '^  Stays down: +lease with 100ms latency$' \
     '^Best of those that pass: raft with 50ms or 100ms latency'
 ends_with 0 compare crash.db --all

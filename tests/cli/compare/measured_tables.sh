@@ -68,7 +68,7 @@ sweep idle 2 --vary workload.interval=0s,100ms --metric write_outage.max
 matches '^  0s +-$' && omits 'no outage'
 sweep idle 2 "${two[@]}" --each-fault --metric write_outage.max \
     --set 'faults=[{name: crash, at: 4s..5s, crash: leader}, {name: stop, at: 4s..5s, stop: leader}]'
-matches '^ +crash +- +-$'
+matches '^ +crash +-\* +-$'
 
 # ---- Scripts get each digit of the worst seed ----
 seed=9007199254740993

@@ -130,7 +130,7 @@ says 'the leader was paused'
 rivals=(--vary 'raft.pre_vote=true,false' --seeds 1..20 --set 'faults=[{at: 30s, for: 20s, isolate: follower}]')
 ends_with 0 sweep s.yaml --db rivals.db --json "${rivals[@]}"
 is choice raft.pre_vote=true && says 'is too short'
-[ "$(sqlite3 rivals.db 'SELECT count(*), max(estimate_events) <= 5000000 FROM conclave_rate')" = '1|1' ] || fail "too many events"
+[ "$(sqlite3 rivals.db 'SELECT count(*), max(estimate_events) <= 5000000 FROM conclave_rate')" = '2|1' ] || fail "too many events"
 ends_with 0 sweep s.yaml --db longer.db --json "${rivals[@]}" --set failure_timeout=2s
 is choice raft.pre_vote=true && omits 'too short'
 

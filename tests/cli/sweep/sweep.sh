@@ -25,12 +25,14 @@ for i in 0 1 2 3; do
     "${sweep[@]}" --shard "$i/4" --db "$work/shard$i.db" 2> "$work/log"
 done
 "$conclave" merge "$work/merged.db" "$work"/shard{2,0,3,1}.db --quiet
+"${sweep[@]}" --db "$work/merged.db" --resume 2> "$work/log" # stores the rates, which a shard lacks
 same merged
 
 if command -v parallel > "$work/log"; then
     parallel --jobs 2 "$conclave" sweep scenarios/quickstart.yaml --seeds 1..60 --vary raft.pre_vote=false,true --quiet \
         --jobs 1 --shard {}/4 --db "$work/gnu{}.db" ::: 0 1 2 3 2> "$work/log"
     "$conclave" merge "$work/gnu.db" "$work"/gnu{0,1,2,3}.db --quiet
+    "${sweep[@]}" --db "$work/gnu.db" --resume 2> "$work/log"
     same gnu
 else
     echo "GNU parallel is not here: its one-liner was not tried"
