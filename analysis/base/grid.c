@@ -192,11 +192,30 @@ static void write_html_rows(FILE *out, const struct grid *g, size_t first, size_
     }
 }
 
+/* Whether the longest words of the columns fit side by side on a phone. A row's label can wrap
+ * anywhere. */
+static bool fits_phone(const struct grid *g)
+{
+    enum { PHONE_CHARACTERS = 54, LABEL_CHARACTERS = 7 };
+    size_t width = g->labelled ? LABEL_CHARACTERS : 0;
+    for (unsigned column = g->labelled ? 1 : 0; column < column_count(g); column++) {
+        size_t longest = 0;
+        for (size_t row = 0; row < row_count(g); row++)
+            for (const char *word = text_at(g, row, column); word != NULL && *word != '\0';) {
+                const size_t length = strcspn(word, " -");
+                longest = length > longest ? length : longest;
+                word += length + (word[length] != '\0');
+            }
+        width += longest;
+    }
+    return width <= PHONE_CHARACTERS;
+}
+
 void grid_write_html(FILE *out, const struct grid *g, const char *label, const char *kind)
 {
     fputs("<div class=\"wide\" tabindex=\"0\" role=\"region\" aria-label=\"", out);
     xml_escape(out, label);
-    fprintf(out, "\">\n<table class=\"%s\">\n<thead>", kind);
+    fprintf(out, "\">\n<table class=\"%s\"%s>\n<thead>", kind, fits_phone(g) ? "" : " data-wide");
     write_html_rows(out, g, 0, g->heading_count);
     fputs("</thead>\n<tbody>\n", out);
     write_html_rows(out, g, g->heading_count, row_count(g));

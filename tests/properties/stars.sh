@@ -46,7 +46,7 @@ ends_with 0 compare six-failures.db --format latex
 matches "^dc2 loses power & [^&]*\($runs/8\)" 'footnotesize \(k/n\)'
 
 # LaTeX shows the metric whose stars the headline names.
-ends_with 0 sweep crash.yaml --vary algorithm=raft,lease,bully --vary cluster.nodes=3..23 --runs 10
+ends_with 0 sweep crash.yaml --vary algorithm=raft,lease,bully --vary cluster.nodes=3..23 --runs 10 --set workload.guard=none
 for db in crash.db initiator.db; do
     ends_with 0 compare "$db" --prefer availability --format latex
     matches 'multicolumn.*\{Availability'

@@ -49,7 +49,8 @@ ends_with 0 sweep "${short[@]}" --set duration=30s --set 'faults=[{at: 5s, for: 
 matches ' write ' ' outage ' '^  3 nodes +0 s .* (9\.[0-9]+|10[0-9.]*) s '
 
 # ---- No assumed price picks a winner ----
-lossy=("${short[@]}" --set network.loss=20% --set network.transport=datagram --vary 'algorithm=raft,lease' --runs 8 --db lossy.db --replace)
+lossy=("${short[@]}" --set network.loss=20% --set network.transport=datagram --set workload.guard=none --vary 'algorithm=raft,lease' --runs 8
+    --db lossy.db --replace)
 ends_with 0 sweep "${lossy[@]}" --json
 is no_choice untested
 ends_with 0 sweep "${lossy[@]}" --set leader_change_cost=10s --json && is no_choice untested
@@ -100,7 +101,7 @@ inside elections.svg omits 'election storm'
 
 # ---- Earlier releases did not measure everything ----
 ends_with 0 compare "$root/tests/data/databases/0.5.0/sweep.db"
-matches '^  true, 0% loss .* n/a +n/a +none +none$'
+matches '^  true, 0% loss .* n/a +n/a +none +-$'
 says 'n/a: the version that made these runs did not measure this'
 
 # ---- Steps can pass despite split brain ----

@@ -72,6 +72,7 @@ says 'One case has no star'
 # ---- An algorithm that ignores `failure_timeout` neither wins nor loses by speed ----
 sweep crash 20 --vary algorithm=raft,vrrp
 chooses algorithm=raft
+cp crash.yaml guarded.yaml
 echo 'workload: {guard: none}' >>crash.yaml # from here on, no variant is safe by design
 sweep crash 20 --vary algorithm=raft,vrrp
 chooses_nothing
@@ -87,7 +88,7 @@ sweep crash 20 --vary algorithm=raft,vrrp --vary network.latency=1ms,2ms
 omits 'does best'
 
 # It can still lose by safety, and its own times can be compared.
-sweep crash 20 --vary algorithm=raft,vrrp --set 'faults=[{at: 4s, isolate: leader, for: 4s}]' --set leader_change_cost=5s
+sweep guarded 20 --vary algorithm=raft,vrrp --set 'faults=[{at: 4s, isolate: leader, for: 4s}]' --set leader_change_cost=5s
 chooses algorithm=raft
 sweep crash 20 --set algorithm=vrrp --vary vrrp.down_timer_adverts=2,3
 ends_with 0 compare crash.db --prefer downtime.total --json
