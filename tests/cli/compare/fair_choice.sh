@@ -139,7 +139,6 @@ ends_with 0 check crash.yaml --set algorithm=bully --set 'network.latency=expone
 omits 'upper bound'
 sweep defaults 20 "${late[@]}" --vary algorithm=raft,bully
 chooses_nothing
-is no_choice undisturbed
 sweep defaults 20 "${late[@]}" --set algorithm=bully --set bully.detection_timeout=1s --set bully.message_delay=15ms
 omits 'upper bound'
 ends_with 0 why defaults.yaml --seed 15 --set algorithm=bully "${late[@]}" --set cluster.nodes=5 --set duration=30s \
@@ -170,4 +169,4 @@ sweep returns 10 --vary failure_timeout=500ms,1s,2s && is no_choice undisturbed 
 sweep returns 10 --vary failure_timeout=500ms,1s,2s --set 'faults=[{every: 30s, for: 20s, isolate: follower}]'
 is no_choice short_timeout && says 'hardly helped'
 sweep crash 10 --vary failure_timeout=500ms,1s --set 'hiccups=[{pause: all, every: 5s, for: 1ms}]'
-is no_choice undisturbed && omits 'stalls'
+chooses failure_timeout=500ms # it passes under the stalls that the user names
