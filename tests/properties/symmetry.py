@@ -27,7 +27,8 @@ RANKED = {"ballot_leader_election", "bully", "fast_leader_election", "health_che
           "manual_failover", "ring", "viewstamped_replication", "vrrp"}
 FIRST_IS_CONFIGURED = {"redis_sentinel"}  # n1 is the master of a new cluster
 # A known gap: the heartbeats of these count from the first election, whose random timeout spreads their phase only partly.
-# A fault's time still moves the share of runs by up to this much.
+# A fault's time still moves the share of runs by up to this much, near the median; the tail stays the same.
+# A drawn phase would remove that, but no stored run of Raft would repeat any more.
 PARTLY_DRAWN = {"raft": 0.25}
 # Options that add a timer or a choice, or take away a random time that would hide one.
 OPTIONS: dict[str, list[Json]] = {
