@@ -160,6 +160,24 @@ static void add_range(struct advice_table *t, const struct value_range *range, d
     }
 }
 
+/* The longest silence that a timeout has to outlast. A recording, or a cause of false failovers
+ * without a typical length, counts as unbounded. */
+static double longest_silence(const struct advice_table *t)
+{
+    const struct scenario *s = t->bench.scenario;
+    const struct rate *rate = &t->present->pace.rate;
+    if (rate_has_hits(rate) && rate->example.length == 0)
+        return (double) INFINITY;
+    double longest = (double) rate->example.length;
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        longest = fmax(longest, s->faults[i].has_for ? (double) s->faults[i].lasting.max : 0);
+    for (const struct hiccup_source *h = s->hiccups; h != NULL && h < s->hiccups + s->hiccup_count;
+         h++)
+        longest = h->recording != NULL ? (double) INFINITY
+                                       : fmax(longest, (double) h->fault.lasting.max);
+    return longest;
+}
+
 static void add_main_range(struct advice_table *t, struct reach reach)
 {
     const struct value_ranges *l = &t->bench.ranges;
@@ -173,8 +191,10 @@ static void add_main_range(struct advice_table *t, struct reach reach)
         high = MUCH * fmax(high, MUCH * (double) t->request.stall / l->unit_time);
     if (l->has_stalls)
         high = fmax(high, MUCH * main->present);
-    if (reach.outlasts_stalls)
-        high = fmax(high, MUCH * MUCH * fmax(main->high, main->present));
+    if (reach.outlasts_stalls) {
+        const double longest = longest_silence(t) / l->unit_time;
+        high = fmax(high, MUCH * MUCH * fmin(fmax(main->high, main->present), longest));
+    }
     add_adjustment(t, adjustment_to_value(t, main, l->start));
     const size_t first = t->adjustment_count;
     const double against_storm = reach.has_storm ? MUCH * fmax(main->high, main->present) : 0;

@@ -105,10 +105,9 @@ says 'for a blocked thread write `pause`' '`hold: {from: all, to: leader}`' 'bec
 
 # The lines that the notes propose are valid.
 ends_with 0 check calm.yaml --set 'faults=[{at: 5s, for: 1s, hold: {from: all, to: leader}}]'
-noted 'write `at: 10s..10.5s`' 'faults=[{at: 10s, every: 100ms, until: 11s, for: 50ms, pause: leader}]' \
-    'faults=[{at: 10s..10.5s, every: 100ms, until: 11s, for: 50ms, pause: leader}]' --set algorithm=vrrp
-for algorithm in invitation patroni zookeeper_recipe; do
-    noted 'write `at: 10s..' 'faults=[{at: 10s, crash: leader}]' 'faults=[{at: 10s..11s, crash: leader}]' --set algorithm="$algorithm"
+for algorithm in invitation patroni vrrp zookeeper_recipe; do # the seed draws their phase
+    ends_with 0 check calm.yaml --strict --set 'faults=[{at: 10s, crash: leader}]' --set algorithm="$algorithm"
+    omits 'write `at: 10s..'
 done
 noted 'write `duration: 131s`' 'faults=[{at: 50s, for: 20s, rolling_restart: all}]' 'faults=[{at: 5s, for: 5s, rolling_restart: all}]'
 ends_with 0 check calm.yaml --set cluster.nodes=200 --set "faults=[{at: 5s, partition: [$(printf 'n%d,' {101..126})]}]"

@@ -77,7 +77,7 @@ problem stays_down redis_sentinel.quorum
 changes redis_sentinel.quorum=2
 
 # No sensible timeout rides out this pause of 2 s, so its one leader change is normal.
-ask tune quickstart
+ask tune quickstart --set network.loss=0%
 reassures
 
 # A session outlasts exactly one ping, whatever its length is.

@@ -153,7 +153,7 @@ scenario '{duration: 10m, system: zookeeper, zookeeper: {syncLimit: 1}, cluster:
     'workload: {interval: 1s}, hiccups: [{pause: all, every: 80s..140s, for: 10s..15s}]}'
 ask review "$work/a.yaml"
 is 'changes[0].harm' leader_changes
-is 'verdicts[0].ruling' trade # waiting out the pauses doubles the downtime
+is 'verdicts[0].ruling' choose # although waiting out the pauses doubles the downtime
 holds "j -> '\$.changes[0].remains' NOT LIKE '%leader_changes%'"
 
 # The cluster does not cope with a disk whose stalls stop the writes for a twentieth of the time, even without an election.

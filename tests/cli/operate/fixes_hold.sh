@@ -16,10 +16,10 @@ echo '{algorithm: raft, raft: {election_timeout: 1s..1.5s, heartbeat_interval: 8
 ends_with 0 tune s.yaml --json
 fix_sets heartbeat_interval
 
-# Fencing alone fixes split brain, even if the pauses still cause downtime.
+# Fencing fixes split brain, and a longer lease the false failovers, even if the pauses still cause downtime.
 echo '{algorithm: lease, cluster: {nodes: 3}, duration: 20m, workload: {interval: 1s}, faults: [{every: 2m..4m, for: 2s..22s, pause: leader}]}' >s.yaml
 ends_with 0 tune s.yaml --json
-holds "j ->> 'ruling' = 'choose' AND j -> 'set' = '[\"workload.guard=fencing\"]'"
+holds "j ->> 'ruling' = 'choose' AND j -> 'set' LIKE '[\"workload.guard=fencing\",\"lease.lease_duration=30s\",%'"
 
 # The answer does not wait for its table.
 first_output tune s.yaml --jobs 1 --budget 10d

@@ -44,8 +44,8 @@ answers choose '*min-replicas-to-write=1*' "$sentinels" 'cluster: {nodes: 3}, fa
 # An old master must refuse writes before the sentinels replace it.
 answers choose '*min-replicas-max-lag=*' "$sentinels" 'cluster: {nodes: 3}, faults: [{at: 15s, isolate: leader}],' \
     'redis_sentinel: {down-after-milliseconds: 5000, min-replicas-to-write: 1}'
-# A longer timeout prevents spurious failovers, but a longer pause would still lose writes.
-answers no_cure '*down-after-milliseconds=*' "$sentinels" "$quick" 'cluster: {nodes: 3}, faults: [{every: 20s, for: 2s..3s, pause: leader}]'
+# A longer timeout prevents the false failovers. No setting makes a longer pause safe, so that is only a risk.
+answers choose '*down-after-milliseconds=*' "$sentinels" "$quick" 'cluster: {nodes: 3}, faults: [{every: 20s, for: 2s..3s, pause: leader}]'
 
 # min_quorum keeps the vote of a server that is away. Five members do not need that vote.
 for system in consul nomad; do

@@ -8,11 +8,12 @@ ends_with 0 why s.yaml --seed 2 --json
 is 'changes[0].set' '["raft.pre_vote=true"]'
 is 'changes[0].verdict' fix
 
-# The next step avoids the other elections, but adds downtime.
-ends_with 0 tune s.yaml --set raft.pre_vote=true --json
-is ruling trade
-ends_with 0 tune s.yaml --set raft.pre_vote=true --set leader_change_cost=30s --json
-is ruling choose
+# The next step avoids the other elections. Its downtime is a cost, whatever the price of a leader change is.
+for price in 1s 30s; do
+    ends_with 0 tune s.yaml --set raft.pre_vote=true --set leader_change_cost=$price --json
+    is ruling choose
+    holds "j -> '\$.cures[0].settings' LIKE '%election_timeout%' AND j ->> 'notes' LIKE 'Cost: %downtime%'"
+done
 
 # A crash of the leader is no reason for more machines.
 echo '{system: etcd 3.4, cluster: {nodes: 3}, duration: 3m,

@@ -39,7 +39,7 @@ ends_with 0 tune s.yaml --json
 holds "j ->> 'notes' LIKE '%not tried:%faults.1%'"
 
 # What remains comes with a seed that shows it.
-echo '{algorithm: lease, lease: {retry_period: 5s}, cluster: {nodes: 3}, duration: 10m, network: {transport: tcp}, workload: {interval: 1s},
+echo '{algorithm: lease, lease: {retry_period: 4s}, cluster: {nodes: 3}, duration: 10m, network: {transport: tcp}, workload: {interval: 1s},
   faults: [{at: 60s..70s, hang: leader}]}' >s.yaml
 ends_with 0 why s.yaml
 seed=$(sed -n 's/^Risk .*(seed \([0-9]*\))$/\1/p' out)

@@ -22,11 +22,11 @@ ask tune kafka-pauses.yaml
 holds "j -> 'cures' NOT LIKE '%cluster.nodes%' AND j ->> 'notes' NOT LIKE '%More members%'"
 
 # One of 80 runs has two masters. That is too few to show a cure, but a year of these hiccups does.
-# A longer wait only outlasts them, so it helps, and is no fix.
+# A longer wait that brings their rate under the limit is the fix.
 scenario 'duration: 10m' 'system: keepalived' 'cluster: {nodes: 2, priorities: {n1: 150, n2: 100}}' \
     'hiccups: [{isolate: n1, every: 4m, for: "lognormal(500ms, 0.7)"}]'
 ask tune "$work/a.yaml"
-holds "j ->> 'ruling' IN ('no_cure', 'trade') AND j -> '\$.cures[0].settings' LIKE '%advert%'"
+holds "j ->> 'ruling' = 'choose' AND j -> '\$.cures[0].settings' LIKE '%advert%'"
 
 # With two voters away, only a longer wait before the crash would let Consul survive; its timeout does not matter.
 scenario 'duration: 1m' 'system: consul' 'consul: {raft_multiplier: 1}' 'cluster: {nodes: 4}'
