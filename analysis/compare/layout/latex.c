@@ -30,7 +30,7 @@ enum mark {
 };
 
 static const char *const mark_notes[MARK_COUNT] = {
-    [MARK_BEST] = "Clearly best under this condition, without split brain.",
+    [MARK_BEST] = "Best of those that pass under this condition.",
     [MARK_VIOLATION] = "An invariant was violated.",
     [MARK_SPLIT_BRAIN] = "Split brain occurred.",
     [MARK_LATE_WRITES] = "A replaced leader committed late writes.",

@@ -124,7 +124,7 @@ sweep rare 10 "${two[@]}" --set 'faults=[{at: 4s, crash: n1}]'
 ends_with 0 compare rare.db --format latex --metric downtime.total
 matches '^raft & \$[0-9.]+\\ \[[0-9.]+, [0-9.]+\]' '^bully & \$0\\rlap' 'All runs agree'
 ends_with 0 compare timeouts.db --format latex --metric downtime.total --interval standard
-says Student && omits Fay 'Clearly best'
+says Student && omits Fay 'Best of those'
 
 # Columns that would be wider than the page are folded, and a change stays beside its value.
 ends_with 0 compare rare.db --format latex --baseline algorithm=raft --metric downtime.total --metric downtime.mean --metric availability --metric messages

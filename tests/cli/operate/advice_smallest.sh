@@ -67,7 +67,7 @@ is ruling choose
 echo '{system: mongodb, mongodb: {electionTimeoutMillis: 2000, heartbeatIntervalMillis: 500}, cluster: {nodes: 3},
   duration: 5m, faults: [{every: 50s..70s, for: 2s..4s, pause: leader}]}' >s.yaml
 ends_with 0 why s.yaml
-matches '^Trade +--set mongodb.electionTimeoutMillis=5000$'
+matches '^Fix +--set mongodb.electionTimeoutMillis=5000$'
 omits '1.5 times as severe'
 
 # `Risk` names a limit on outages that the fix meets only with the faults as written.

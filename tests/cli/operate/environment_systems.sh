@@ -167,7 +167,7 @@ scenario '{duration: 3m, system: keepalived, keepalived: {track_script: true, do
     'cluster: {nodes: 3, priorities: {n1: 150, n2: 140, n3: 130}},' \
     'network: {latency: 2ms..3ms, links: [{between: [n2, n1], loss: 40%}, {between: [n2, n3], loss: 40%}]}}'
 ask review "$work/a.yaml"
-avoids down_timer_adverts
+changes keepalived.down_timer_adverts=20
 
 # A cluster whose start never ends is down.
 scenario '{duration: 4m, system: kafka, cluster: {nodes: 2}, workload: {interval: 400ms},' \

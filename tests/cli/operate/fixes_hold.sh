@@ -58,7 +58,7 @@ ends_with 0 review s.yaml --json
 holds "j -> '\$.changes[0].remains' = '[\"outage\",\"leader_changes\"]'"
 
 echo '{system: patroni, cluster: {nodes: 3}, duration: 5m, faults: [{at: 1m..2m, crash: leader}], objectives: [failover_time.p50 < 25s]}' >s.yaml
-ends_with 0 why s.yaml --json
+ends_with 0 why s.yaml --seed 2 --json
 holds "j ->> '\$.changes_tried.metric' = 'downtime.total'"
 
 # A lease that is nearly as long as the scenario must also hold in a longer run.

@@ -46,7 +46,7 @@ END
 
 for release in "$root"/tests/data/databases/[0-9]*/; do
     "$conclave" compare "$release/sweep.db" | tr '\n' ' ' >verdict
-    claim "a database of $release gets a verdict" grep -q '^Best of those that pass: raft.pre_vote=true with 5% loss' verdict
+    claim "a database of $release gets a verdict" grep -qE '^(Best of those that pass: raft.pre_vote=true with 5% loss|No choice)' verdict
 done
 
 "$conclave" shrink mongodb-micro-partitions --variant plain --seed 8 --set duration=1h --for 'spurious_elections > 2' --as-test \

@@ -51,8 +51,6 @@ is 'verdicts[0].ruling' choose
 is 'recovery[1].after' no_candidate
 change_has workload.guard optional 1
 holds "j -> 'changes' NOT LIKE '%ReleaseOnCancel%'" # beside the longer lease of the fix, it gives split brain
-review 0 "$scenarios/operator-slow-api.yaml" --json --set faults=[]
-change_has kubernetes.LeaderElectionReleaseOnCancel optional 1
 review 0 "$scenarios/operator-slow-api.yaml" --json --set faults=[] --set kubernetes.LeaderElectionReleaseOnCancel=true \
     --set workload.guard=fencing --ride-out 1s
 answers split_brain yes

@@ -27,11 +27,11 @@ echo '{algorithm: raft, failure_timeout: 1s, cluster: {nodes: 5}, duration: 2m,
 ends_with 0 tune s.yaml --json
 holds "j -> 'set' LIKE '%check_quorum%' AND j -> 'set' LIKE '%pre_vote%' AND json_array_length(j, '\$.set') = 2"
 
-# To wait out the pauses ends the storm, but cures nothing.
+# To wait out the pauses ends the storm and the false failovers. The pauses remain as outages.
 echo '{system: etcd, cluster: {nodes: 3}, duration: 5m, faults: [{every: 8s..20s, for: 500ms..2500ms, pause: leader}]}' >s.yaml
 ends_with 0 tune s.yaml --json
-is ruling trade
-holds "j -> 'cures' LIKE '%election-timeout%' AND NOT j ->> '\$.findings[0].cured'"
+is ruling choose
+holds "j -> 'cures' LIKE '%election-timeout%' AND j -> '\$.cures[0].remains' LIKE '%outage%'"
 
 # Runs decide how short the timeout may be, but a longer one is no reason for a change.
 echo '{algorithm: raft, cluster: {nodes: 5}, duration: 30s, network: {latency: "lognormal(110ms, 0.4)"}}' >s.yaml
@@ -40,11 +40,11 @@ is ruling keep
 ends_with 0 why s.yaml --json
 is 'changes[0].set' '["raft.election_timeout=500ms..1s"]' # 400 ms still has storms at 1.5 times the latency
 
-# The latency lasts, so a long lease gets a longer run, also beside a fault that occurs once.
+# The latency lasts, so the lease must also pass beyond the end of the run, also beside a fault that occurs once.
 echo '{algorithm: lease, cluster: {nodes: 3}, duration: 2m, network: {latency: "lognormal(300ms, 1.5)"},
   faults: [{at: 5s, for: 100ms, pause: n3}]}' >s.yaml
-ends_with 0 tune s.yaml --for 'elections > 0'
-says 'in a longer run'
+ends_with 0 tune s.yaml --for 'elections > 0' --json
+is 'cures[0].settings[0].value' 50s # 40 s passes all runs as written
 
 # With more loss, the runs end during an outage. That is no sign of a stable service.
 echo '{algorithm: lease, cluster: {nodes: 5}, duration: 2m, network: {transport: datagram, loss: 30%}}' >s.yaml

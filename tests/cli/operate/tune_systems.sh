@@ -72,7 +72,7 @@ holds "(SELECT value ->> 'reason' = 'budget' AND value ->> 'trial' ISNULL FROM j
 # It may do so only because the next shorter one has failed a trial.
 known one-patroni-full --budget 2d
 holds "(SELECT value ->> 'reason' = 'trial' AND value ->> 'trial' NOT NULL FROM json_each(j, '\$.cures[0].needed')
-    WHERE value -> 'set' LIKE '%ttl=50%')"
+    WHERE value -> 'set' LIKE '%ttl=60%')"
 # With a preference, longer timeouts are no trade.
 known etcd-slow-disk --set duration=5m --set leader_change_cost=30s
 rules choose '*election-timeout=*'

@@ -169,7 +169,7 @@ inside page.html says '<p class="lead">Choose raft.'
 ends_with 0 compare homework.db --format latex
 says '{[}1] \textbackslash{}input\{x\} 5\% \& \$\_\#\textasciicircum{}\textasciitilde{} \textbackslash{}end\{tabular\} & $'
 matches '^% .*unfair' '^raft & \$1\\rlap[^&]*\\\\$'
-[ "$(grep -cE '^raft & \$[0-9.]+\\ \[[0-9.]+, [0-9.]+\]\$ ' out)" = 3 ] || fail "the long name does not fold the table" out
+[ "$(grep -cE '^raft & \$[0-9.]+\\ \[[0-9.]+, [0-9.]+\](\\rlap[^ ]*)?\$ ' out)" = 3 ] || fail "the long name does not fold the table" out
 [ "$(grep -v '^%' out | grep -cE '\\(end|input)\{')" = 1 ] || fail "a name became a command"
 ends_with 0 compare loss.db --format latex --metric downtime.mean
 says 'Packet loss & 0\% & 5\% \\' 'Packet loss & 20\% \\' '{Mean outage (ms)}' 'viewstamped\_replication & $'

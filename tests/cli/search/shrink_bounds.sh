@@ -104,8 +104,9 @@ tests 'storms > 0' 'algorithm: lease' "${hang[@]}"
 needs_watchdog
 
 # ---- A trade gives the limits, too ----
+# These pauses do not recur, so no rate makes the longer timeout a fix.
 tests 'storms > 0' 'algorithm: raft' 'raft: {pre_vote: true}' 'cluster: {nodes: 3}' 'duration: 1m' \
-    'faults: [{every: 3s..5s, for: 1s..1500ms, pause: leader}]'
+    'faults:' "$(printf '  - {at: %ss, for: 1s..1500ms, pause: leader}\n' {10..50..4})"
 ends_with 0 why s.yaml --json && is 'changes[0].verdict' trade_off
 mapfile -t trade < <(query "SELECT value FROM answer, json_each(j, '\$.changes[0].set')")
 passes_with "${trade[@]}"

@@ -9,7 +9,7 @@ ends_with 0 init && says 'conclave run scenario.yaml'
 ends_with 0 check scenario.yaml --strict
 ends_with 0 run scenario.yaml --runs 100 --strict
 ends_with 0 sweep scenario.yaml --vary algorithm=raft,bully,lease --runs 20 --jobs 1 --strict
-omits 'note:' 'warning:' timeout
+omits 'note:' 'warning:' 'shorter timeout' 'timeouts'
 ends_with 1 sweep scenario.yaml --vary algorithm=raft,lock --set network.latency=2400ms --seed 1 --db notes.db
 says '--vary algorithm: warning:' && omits --set:
 ends_with 0 run scenario.yaml --set 'expect=[]' && says failover_time.max

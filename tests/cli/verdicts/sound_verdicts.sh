@@ -85,9 +85,9 @@ matches 'disk_stall leader .* none, fault had no effect'
 # Beside a crash, neither a rare stall nor an idle fault hides the winner.
 beside=(s.yaml --runs 20 --vary 'algorithm=raft,lease' --vary 'cluster.nodes=3,5' --vary 'network.loss=0%,1%' --set duration=30s)
 ends_with 0 sweep "${beside[@]}" --db rare.db --set 'faults=[{at: 10s..12s, crash: leader}]' --set 'hiccups=[{pause: all, every: "exponential(30d)", for: 1s}]'
-matches '^No choice: raft has the least downtime, but also a shorter timeout' && omits 'had no effect'
+matches '^Best of those that pass: raft with 0% loss' && omits 'had no effect'
 ends_with 0 sweep "${beside[@]}" --db beside.db --set 'faults=[{at: 3s, for: 3s, disk_stall: leader}, {at: 10s..12s, crash: leader}]'
-matches '^No choice: raft has the least downtime, but also a shorter timeout'
+matches '^Best of those that pass: raft with 0% loss'
 ends_with 0 run s.yaml "${goal[@]}" --set workload.interval=100ms
 scenario 'duration: 20s' 'workload: {interval: 5s, guard: auto}' 'faults: [{at: 11s, for: 1s, isolate: leader}]'
 ends_with 0 run s.yaml "${goal[@]}"

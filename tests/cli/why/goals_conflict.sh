@@ -61,12 +61,12 @@ holds "(SELECT value ->> 'rides_out' FROM json_each(j, '\$.candidates') WHERE va
 # The figures of --prefer are those of the scenario, and --vary searches its whole range. Each pause is a false failover, so only
 # an objective allows a shorter timeout.
 allowed=(--set 'objectives=[false_failovers < 3000/day]')
-ends_with 0 tune pauses.yaml --prefer downtime.total --json && is ruling no_cure
+ends_with 0 tune pauses.yaml --prefer downtime.total --json && is set '["zookeeper.syncLimit=7"]'
 ends_with 0 tune pauses.yaml "${allowed[@]}" --prefer downtime.total --json && lowers downtime.total
 ends_with 0 tune pauses.yaml "${allowed[@]}" --prefer lost_time --json && lowers lost_time
 ends_with 0 tune pauses.yaml "${allowed[@]}" --vary zookeeper.syncLimit=1..10 --json
 is 'cures[0].settings[0].key' zookeeper.syncLimit && lowers lost_time
-ends_with 0 tune pauses.yaml --json && is ruling no_cure # without them, no timeout is shortened
+ends_with 0 tune pauses.yaml --json && is set '["zookeeper.syncLimit=7"]' # without them, the rate decides
 
 # A choice stays within the limits of --vary, and takes the dependent settings along.
 printf '%s\n' 'system: etcd' 'duration: 20s' 'cluster: {nodes: 3}' >idle.yaml
