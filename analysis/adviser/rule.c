@@ -325,19 +325,26 @@ static uint64_t lesser_single_stalls(const struct advice_table *t)
 }
 
 /* Aim: a fix for safety comes without a trade. Where the faults cause long outages, fewer elections
- * would mean waiting even longer for the leader. Only the rate is worth that. */
+ * would mean waiting even longer for the leader. Only the rate is worth that, and even it waits for
+ * the user's own goal of safety, unless the same stalls cause both. */
 uint64_t rule_set_aside(const struct advice_table *t)
 {
-    bool is_unsafe = false, is_down_long = false;
-    uint64_t elections = 0;
+    bool is_unsafe = false, fails_safety_goal = false, is_down_long = false;
+    uint64_t elections = 0, rate = 0;
     EACH_FINDING (f, t) {
+        const struct symptom *s = symptom_of(t, f);
         const bool is_of_scenario = f->standing == STANDING_ASKED && f->column == COLUMN_WRITTEN;
-        const bool is_of_elections = symptom_of(t, f)->rank == RANK_ELECTIONS;
-        is_unsafe |= is_of_scenario && symptom_of(t, f)->rank == RANK_SAFETY;
+        const bool is_of_safety = is_of_scenario && s->rank == RANK_SAFETY;
+        is_unsafe |= is_of_safety;
+        fails_safety_goal |= is_of_safety && s->goal != NULL && t->everyday_problems == 0;
         is_down_long |= is_of_scenario && f->symptom == SYMPTOM_LONG_OUTAGE;
-        elections |= is_of_elections && f->column != COLUMN_RATE ? bit_of(t, f) : 0;
+        if (f->column == COLUMN_RATE)
+            rate |= bit_of(t, f);
+        else if (s->rank == RANK_ELECTIONS)
+            elections |= bit_of(t, f);
     }
     return rule_beside_storm(t) | lesser_single_stalls(t)
+           | (fails_safety_goal && !t->bench.limit.is_objective ? rate : 0)
            | (is_unsafe && is_down_long ? elections : 0);
 }
 
