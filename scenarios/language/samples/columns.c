@@ -10,6 +10,9 @@ constexpr size_t NAME_QUOTE_MAX = 40; /* bytes */
 constexpr uint32_t CANDIDATES_KEPT = 8;
 /* Two durations are in ascending order too often. */
 constexpr uint32_t RISES_MIN = 2;
+constexpr uint32_t RISES_PER_FALL_MIN = 3; /* in a column of timestamps */
+
+static const char *const stalls[] = {"pause", "pauses", "stall", "stalls", "stw", NULL};
 
 /* ---- Names ----------------------------------------------------------------------------------- */
 
@@ -48,13 +51,15 @@ enum naming naming_of(struct slice name)
     static const char *const instants[]
         = {"start", "begin", "end", "at", "ts", "stamp", "epoch", "unix", "uptime", "offset", NULL};
     static const char *const attributes[]
-        = {"id", "no", "seq", "count", "loss", "host", "status", "size", "unit", NULL};
-    static const char *const stalls[] = {"pause", "pauses", "stall", "stalls", NULL};
+        = {"id",   "no",   "seq",  "count", "loss",  "host",   "status",
+           "size", "unit", "type", "kind",  "cause", "reason", NULL};
     const bool has_unit = unit_in_name(name) != NULL;
     if (has_any_word(name, other_times) || (!has_unit && has_any_word(name, attributes)))
         return NAMES_NO_TIMES;
-    if (names_latency(name) || is_any_word(name, stalls))
+    if (names_latency(name))
         return has_unit ? NAMES_BOTH : NAMES_LATENCY;
+    if (!has_unit && has_any_word(name, stalls) && !has_any_word(name, instants))
+        return NAMES_LATENCY;
     if (is_word(name, "value") || is_word(name, "0"))
         return NAMES_VALUE;
     /* Beside other columns, `us` can be a site. */
@@ -139,37 +144,73 @@ static bool is_below(struct decimal a, struct decimal b)
     return a.whole != b.whole ? a.whole < b.whole : a.fraction < b.fraction;
 }
 
-/* Whether each row has a number there, and these rise. An appended table can begin anew. */
-static bool only_grows(const struct text_table *t, uint32_t column)
+/* How often the numbers of a column rise and fall; all 0 unless each row has a number there. An
+ * appended table can begin anew. */
+struct steps {
+    uint32_t rises, falls;
+};
+
+static struct steps steps_of(const struct text_table *t, uint32_t column)
 {
     struct decimal last = {};
-    uint32_t rises = 0;
+    struct steps steps = {};
     for (struct table_line row = t->first_row; table_has_line(&row); table_advance(&row)) {
         const struct slice cell = table_cell(row.text, t->separator, column);
         struct decimal number;
         const char *why;
         size_t used;
         if (!read_decimal(cell.text, cell.length, false, &number, &used, &why))
-            return false;
+            return (struct steps){};
         if (row.number > t->first_row.number && !row.follows_heading) {
-            if (is_below(number, last))
-                return false;
-            rises += is_below(last, number);
+            steps.rises += is_below(last, number);
+            steps.falls += is_below(number, last);
         }
         last = number;
     }
-    return rises >= RISES_MIN;
+    return steps;
+}
+
+/* `elapsed_ms` in the first column has durations if its numbers often fall. Timestamps do so only
+ * where rows are out of order, or another host begins. */
+static void add_first_column(const struct text_table *t, struct columns *c)
+{
+    const struct slice name = column_name(t, 0);
+    if (!names_clock(name) || naming_of(name) == NAMES_NO_TIMES)
+        return;
+    const struct steps steps = steps_of(t, 0);
+    if (steps.falls < RISES_MIN || RISES_PER_FALL_MIN * steps.falls <= steps.rises)
+        return;
+    memmove(&c->candidates[1], c->candidates, (CANDIDATES_KEPT - 1) * sizeof *c->candidates);
+    c->candidates[0] = 0;
+    c->count++;
+}
+
+/* Sorted durations rise, too. So beside `cpu_ms`, `time_ms` stays a candidate. */
+static bool has_peer(const struct text_table *t, const struct columns *c, uint32_t column)
+{
+    const char *unit = unit_in_name(column_name(t, column));
+    for (uint32_t i = 0; unit != NULL && i < c->count; i++) {
+        const struct slice other = column_name(t, c->candidates[i]);
+        if (c->candidates[i] != column && naming_of(other) == NAMES_UNIT
+            && strcmp(unit, unit_in_name(other)) == 0 && !has_any_word(other, stalls))
+            return true;
+    }
+    return false;
 }
 
 /* After the first column, `time_ms` can name timestamps or durations. */
 static void drop_timestamps(const struct text_table *t, struct columns *c)
 {
-    for (uint32_t i = 0; c->count > 1 && c->count <= CANDIDATES_KEPT && i < c->count; i++)
-        if (names_clock(column_name(t, c->candidates[i])) && only_grows(t, c->candidates[i])) {
+    for (uint32_t i = 0; c->count > 1 && c->count <= CANDIDATES_KEPT && i < c->count; i++) {
+        if (!names_clock(column_name(t, c->candidates[i])) || has_peer(t, c, c->candidates[i]))
+            continue;
+        const struct steps steps = steps_of(t, c->candidates[i]);
+        if (steps.falls == 0 && steps.rises >= RISES_MIN) {
             memmove(&c->candidates[i], &c->candidates[i + 1],
                     (--c->count - i) * sizeof *c->candidates);
             return;
         }
+    }
 }
 
 /* The user has asked for round trips, so the only column with such a name is meant. */
@@ -227,6 +268,8 @@ bool find_column_of_times(struct samples *s, const struct text_table *t, uint32_
     struct columns c = columns_of(t, s->words.column);
     sim_assert(c.count > 0);
     drop_timestamps(t, &c);
+    if (s->words.column == NULL)
+        add_first_column(t, &c);
     if (s->usual_unit != NULL || s->words.round_trips)
         prefer_round_trips(t, &c);
     *column = c.candidates[0];

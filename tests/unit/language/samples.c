@@ -427,6 +427,8 @@ Test(samples, timestamps_are_no_candidates_and_a_single_candidate_is_read_in_any
         {"seq,time_ms\n1,1\n2,2\n3,3\n", "1000 2000 3000"},
         {",Time (s),Latency (ms)\n0,0.1,22\n1,0.2,20\n2,0.25,21\n", "20000 21000 22000"},
         {"pause_ms,elapsed_s\n22,1\n20,2\n21,3\n", "20000 21000 22000"},
+        {"pause_type,pause_start,pause_ms\nyoung,7,20\n", "20000"},
+        {"Time (s),Latency (ms)\n1,22\n3,20\n2,21\n4,23\n", "20000 21000 22000 23000"},
         {"pause_ms,timestamp_ms,start_s,created_at_ms\n20,7,7,7\n", "20000"},
     };
     EXPECT_SAMPLES(saved, NULL, false);
@@ -445,6 +447,14 @@ Test(samples, several_columns_that_can_have_the_times_are_named)
         {"a_ms,b_ms,rtt_ms\n1,2,3\n", SEVERAL "`a_ms`, `b_ms` and `rtt_ms`" CHOOSE},
         {"op,time_s,delay_ms\na,0.1,1\nb,0.3,2\nc,0.25,3\nd,0.4,4\n",
          SEVERAL "`time_s` and `delay_ms`" CHOOSE},
+        {"gc_id,pause_time,total_duration_ms\n1,90,900\n",
+         SEVERAL "`pause_time` and `total_duration_ms`" CHOOSE},
+        {"gcId,sumOfPauses,duration\n1,90 ms,900 ms\n",
+         SEVERAL "`sumOfPauses` and `duration`" CHOOSE},
+        {"gc,stw,duration_ms\n1,90,900\n", SEVERAL "`stw` and `duration_ms`" CHOOSE},
+        {"elapsed_ms,cpu_ms\n50,1\n7,2\n900,1\n4,1\n", SEVERAL "`elapsed_ms` and `cpu_ms`" CHOOSE},
+        {"gc,time_ms,cpu_ms\n1,5,1\n2,7,2\n3,9,1\n4,900,1\n",
+         SEVERAL "`time_ms` and `cpu_ms`" CHOOSE},
     };
     EXPECT_SAMPLES(saved, NULL, false);
     static const struct saved trips[] = {{"a_ms,b_ms,rtt_ms\n1,2,4\n", "2000"}};
