@@ -168,6 +168,9 @@ void fairness_note_guards(struct chart *chart, const struct plot_runs *runs)
 
 void fairness_note(struct chart *chart, const struct plot_runs *runs)
 {
+    const char *changed = groups_changed_input(runs->groups, &chart->arena);
+    if (changed != NULL)
+        chart_caution(chart, chart_words(chart, "The runs used different versions of %s", changed));
     if (is_of_election(runs))
         return;
     const struct handicaps *handicaps = &runs->contenders->handicaps;

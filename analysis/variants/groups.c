@@ -411,9 +411,10 @@ uint32_t groups_of(const struct run_groups *g, int64_t run)
 
 /* ---- Changed inputs -------------------------------------------------------------------------- */
 
-static bool share_text(const struct run_group *a, const struct run_group *b)
+/* An edit of the scenario leaves it the same one. */
+static bool share_scenario(const struct run_group *a, const struct run_group *b)
 {
-    return a->texts[GROUP_SCENARIO_TEXT] == b->texts[GROUP_SCENARIO_TEXT];
+    return a->texts[GROUP_SCENARIO] == b->texts[GROUP_SCENARIO];
 }
 
 static bool sets_base(const struct run_group *g)
@@ -425,12 +426,14 @@ static bool sets_base(const struct run_group *g)
 }
 
 /* Scenarios or bases in two folders can have the same text, and read their own data under the same
- * name. Only two such scenarios give two variants the same settings. */
+ * name. Only two such scenarios give two named variants the same settings. */
 static bool are_of_two_folders(const struct run_group *a, const struct run_group *b)
 {
     const bool share_settings = a->texts[GROUP_SETTINGS] == b->texts[GROUP_SETTINGS];
-    return a->texts[GROUP_VARIANT] != b->texts[GROUP_VARIANT]
-           && (share_settings || (sets_base(a) && sets_base(b)));
+    const bool are_named = *a->texts[GROUP_VARIANT] != '\0' && *b->texts[GROUP_VARIANT] != '\0';
+    const bool set_bases = sets_base(a) && sets_base(b);
+    return are_named && a->texts[GROUP_VARIANT] != b->texts[GROUP_VARIANT]
+           && (share_settings || set_bases);
 }
 
 const char *groups_changed_input(const struct run_groups *groups, struct arena *arena)
@@ -440,7 +443,7 @@ const char *groups_changed_input(const struct run_groups *groups, struct arena *
         for (const struct run_group *b = groups->groups; b < a; b++) {
             const char *own = a->texts[GROUP_INPUTS], *other = b->texts[GROUP_INPUTS];
             const char *name
-                = own != other && share_text(a, b) ? inputs_changed(arena, other, own) : NULL;
+                = own != other && share_scenario(a, b) ? inputs_changed(arena, other, own) : NULL;
             if (name != NULL && are_of_two_folders(a, b))
                 return NULL;
             changed = changed != NULL ? changed : name;

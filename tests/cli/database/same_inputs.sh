@@ -48,6 +48,16 @@ sqlite3 run.db "DELETE FROM run WHERE variant = 'long'"
 write net.txt 6ms
 ends_with 0 run v.yaml --variant long --db run.db && says 'different versions of `net.txt`'
 has_obstacle run.db
+ends_with 0 plot run.db -o run.gp && inside run.gp says 'different versions of net.txt'
+ends_with 0 compare run.db --format csv && says 'different versions of `net.txt`'
+
+# ---- That also holds after an edit of the scenario, and beside a variant with the same settings ----
+sed '/^variants/,$d' v.yaml >one.yaml
+ends_with 0 sweep one.yaml --vary failure_timeout=300ms,1s && cp one.db edited.db
+write net.txt 9ms
+ends_with 0 run one.yaml --set failure_timeout=1s --db one.db && has_obstacle one.db
+echo '# new measurements' >>one.yaml
+ends_with 0 run one.yaml --set failure_timeout=2s --db edited.db && has_obstacle edited.db
 
 # ---- Two folders can have their own files of the same name ----
 for folder in a b; do mkdir $folder && cp v.yaml net.txt disk.txt $folder; done
