@@ -1,5 +1,6 @@
 #include "analysis/search/against/partners.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -67,6 +68,16 @@ static void add_to_digests(void *context, const char *key, const char *value)
         digests->faults += setting_hash(key, value);
 }
 
+/* The version of a system is no other subject. */
+static void add_to_subject(void *context, const char *key, const char *value)
+{
+    struct partner_file *file = context;
+    char name[64];
+    (void) snprintf(name, sizeof name, "%.*s", (int) strcspn(value, " "), value);
+    if (strcmp(key, "algorithm") == 0 || strcmp(key, "system") == 0)
+        file->subject += setting_hash(key, name);
+}
+
 static void add_setting(void *context, const char *key, const char *value)
 {
     struct hashes *h = context;
@@ -100,6 +111,8 @@ static struct profile profile_of(struct arena *arena, struct partner_file *file)
         const struct yaml *tree = document_tree(whole != NULL ? whole : loaded.document);
         settings_visit(tree, add_to_digests, &p.whole);
         visit_all(tree, add_setting, &p.settings);
+        file->subject = 0;
+        settings_visit(tree, add_to_subject, file);
     }
     diagnostics_clear(&wrong);
     load_free(&loaded);

@@ -11,7 +11,8 @@ struct partner_file {
     const char *path;
     const char *name; /* its path from the suite's folder; NULL for an old file from elsewhere */
     bool is_outsider; /* it was no test of the old suite, so only its content or file name counts */
-    bool is_scenario; /* this and the next member are the result */
+    bool is_scenario; /* this and the next members are the result */
+    uint64_t subject; /* a hash of its `algorithm` and `system` */
     struct partner_file *partner; /* or NULL */
 };
 

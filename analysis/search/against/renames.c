@@ -75,9 +75,13 @@ bool renames_match(struct git *g, struct partner_files old, struct partner_files
         if (*lines.all[i] != 'R') /* a status, and one path */
             continue;
         struct partner_file *before = file_of(old, lines.all[i + 1]);
-        before->partner = file_of(new, lines.all[i + 2]);
-        before->partner->partner = before;
+        struct partner_file *after = file_of(new, lines.all[i + 2]);
         i++;
+        /* Short tests of two algorithms share half of their lines. */
+        if (before->subject != after->subject)
+            continue;
+        before->partner = after;
+        after->partner = before;
     }
     return !g->failure->set;
 }

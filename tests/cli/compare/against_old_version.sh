@@ -36,6 +36,11 @@ judged 1 'worse/compared passed/unchanged passed/missing' tests --against HEAD
 fresh && commit && git mv tests/crash.yaml tests/leader.yaml && sed -i s/1500ms/1600ms/ tests/leader.yaml
 judged 0 passed/other_faults tests --against HEAD
 slow && judged 1 worse/compared tests --against HEAD
+# A short test of another algorithm is no rename, although git takes it for one.
+fresh && printf '%s\n' 'algorithm: raft' 'cluster: {nodes: 3}' 'failure_timeout: 500ms' 'duration: 30s' 'runs: 20' 'faults:' \
+    '  - {at: 5s, crash: leader}' 'expect:' '  - downtime < 15s' >tests/raft.yaml && commit
+sed 's/raft/lease/; s/500ms/5s/; s/5s, crash/8s, for: 9s, crash/' tests/raft.yaml >tests/lease.yaml && rm tests/raft.yaml
+judged 0 'passed/unchanged passed/missing' tests --against HEAD
 # Among equal faults, the settings decide.
 fresh && test_file slow.yaml 'raft: {election_timeout: 400ms..800ms}' && commit
 git mv tests/crash.yaml tests/z.yaml && git mv tests/slow.yaml tests/a.yaml
