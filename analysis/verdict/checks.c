@@ -79,8 +79,9 @@ static bool forbids_failover(const struct ledger *ledger)
 static bool is_moot(const struct ledger *ledger, const struct ledger_goal *goal)
 {
     const bool had_nothing = goal->runs > 0 && goal->tally.unmeasured == goal->runs;
+    const bool needs_none = ledger->is_spared || forbids_failover(ledger);
     return goal->kind == EXPECTED_ALWAYS && had_nothing && goal_limits_failover(goal->text)
-           && forbids_failover(ledger);
+           && needs_none;
 }
 
 static void take_goals(struct arena *arena, struct checks *c, struct distinct *places,

@@ -50,6 +50,7 @@ struct ledger_goal {
 struct ledger {
     struct arena *arena;
     bool keeps_details; /* a sweep does not, because it must say the same after --resume */
+    bool is_spared;     /* see faults_are_for_absent_store() */
     uint64_t runs;
     uint64_t limited; /* see run_record_is_complete() */
     double seconds;   /* of real time */

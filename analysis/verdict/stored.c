@@ -60,7 +60,8 @@ struct ledger *ledgers_read(struct database *database, const struct run_groups *
 {
     struct ledger *ledgers = arena_array(arena, (size_t) groups->count + 1, sizeof *ledgers);
     for (uint32_t i = 0; i < groups->count; i++)
-        ledgers[i] = (struct ledger){arena, .untested = contenders->all[i].untested};
+        ledgers[i] = (struct ledger){arena, .is_spared = contenders->all[i].traits.is_spared,
+                                     .untested = contenders->all[i].untested};
     const bool good = read_rows(database, groups, contenders, ledgers, failure);
     for (uint32_t i = 0; i < groups->count; i++) {
         excuse_earlier_runs(&ledgers[i]);

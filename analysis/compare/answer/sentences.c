@@ -252,6 +252,8 @@ static struct refusal lack_words(const struct telling *t, const struct contest *
                                 "Add a workload: " TELLING_SWEEP_AGAIN("workload.interval=1s")};
     if (c->lack == LACK_FAULTS)
         return (struct refusal){"more faults missed it", "Add `wait_for_leader: true`."};
+    if (c->lack == LACK_STORE)
+        return (struct refusal){"it has no store, so no fault hit it", "Add `crash: leader`."};
     if (c->lack == LACK_SCENARIO) /* CAVEAT_CONFIGURATION says what to do */
         return (struct refusal){"it was not tested", NULL};
     if (c->lack == LACK_TRANSPORT)

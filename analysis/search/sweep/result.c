@@ -15,6 +15,7 @@
 #include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/read/objectives.h"
 #include "sim/cluster/times.h"
+#include "sim/faults/schedule/absent_store.h"
 
 /* Runs that end with their steps have different lengths, so their values rank nothing. */
 static bool is_scripted_test(const struct sweep *s)
@@ -228,6 +229,7 @@ static void judge_series(struct sweep *s, const struct checks *stored)
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
         const struct scenario *sc = s->plan->scenarios[v];
         struct ledger *own = &s->series.ledgers[v];
+        own->is_spared = faults_are_for_absent_store(sc);
         for (uint32_t i = 0; own->runs == 0 && i < sc->expectation_count; i++)
             (void) ledger_goal(own, sc->expectations[i].text, sc->expectations[i].sometimes);
         for (size_t i = 0; i < own->goal_count; i++)

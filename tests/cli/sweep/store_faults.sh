@@ -36,6 +36,9 @@ ends_with 0 shrink s.yaml --set ignore_store=true --set 'expect=[elections == 0]
 with '{name: store, at: 5s, for: 4s, crash: store}' '{name: both, at: 5s, for: 4s, crash: [store, leader]}'
 both 0 --each-fault --runs 10 --json
 holds "(SELECT group_concat(value ->> 'variant') FROM json_each(j, '\$.variants') WHERE value ->> 'star') = 'both, algorithm=raft'"
+both 0 --each-fault --set 'expect=[failover_time.max < 1m]'
+with '{at: 5s, for: 4s, crash: store}' && both 0 --runs 10 --json
+is no_choice untested
 
 # ---- The store can be that of a variant of the file, or of another file ----
 with '{at: 5s, for: 4s, crash: store}'
