@@ -482,9 +482,9 @@ void patroni_member_start(struct patroni_member *m, struct node *self,
     m->request = 1 + node_random(self, UINT32_MAX); /* no answer to an earlier process counts */
     m->request <<= 20;
     m->loop_phase = durable == NULL ? node_phase(self, config->loop_wait) : 0;
-    node_set_timer(self, PATRONI_TIMER_REPLICATION,
-                   PATRONI_REPLICATION_PERIOD - node_phase(self, PATRONI_REPLICATION_PERIOD));
     const sim_ns delay = race_delay(self);
+    node_set_timer(self, PATRONI_TIMER_REPLICATION,
+                   PATRONI_REPLICATION_PERIOD - race_own_phase(self, PATRONI_REPLICATION_PERIOD));
     if (delay > 0)
         node_set_timer(self, PATRONI_TIMER_LOOP, delay);
     else

@@ -274,5 +274,5 @@ void patroni_store_start(struct patroni_store *s, struct node *self,
     sim_assert(s->durable.cluster.request == 0);
     begin_lease(s, self);
     extend_members(s, self);
-    node_set_timer(self, PATRONI_TIMER_LEASES, LEASE_CHECK - node_phase(self, LEASE_CHECK));
+    node_set_timer(self, PATRONI_TIMER_LEASES, LEASE_CHECK - race_own_phase(self, LEASE_CHECK));
 }

@@ -10,6 +10,12 @@ static inline bool race_is_drawn(struct node *self)
     return node_phase(self, SIM_FOREVER) != 0;
 }
 
+/* Like node_phase(), but independent of the other timers that begin at the same instant. */
+static inline sim_ns race_own_phase(struct node *self, sim_ns period)
+{
+    return race_is_drawn(self) ? node_random_range(self, (struct sim_range) {0, period - 1}) : 0;
+}
+
 /* How long a member waits before it enters the race: less than a microsecond. With equal latencies,
  * the store would otherwise always serve the member with the lowest number first. */
 static inline sim_ns race_delay(struct node *self)

@@ -136,6 +136,9 @@ static void become_leader(struct server *s, struct node *self)
     node_lead(self, s->disk.term);
     node_clear_timer(self, ELECTION_TIMER);
     send_heartbeats(s, self);
+    const sim_ns interval = s->options->heartbeat_interval;
+    if (s->disk.last_index == 1) /* the seed draws the phase of the first leader */
+        node_set_timer(self, HEARTBEAT_TIMER, interval - node_phase(self, interval));
 }
 
 /* ---- Candidates ---- */

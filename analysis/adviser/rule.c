@@ -343,8 +343,8 @@ uint64_t rule_set_aside(const struct advice_table *t)
         else if (s->rank == RANK_ELECTIONS)
             elections |= bit_of(t, f);
     }
-    return rule_beside_storm(t) | lesser_single_stalls(t)
-           | (fails_safety_goal && !t->bench.limit.is_objective ? rate : 0)
+    const bool rate_waits = fails_safety_goal && !t->bench.limit.is_objective;
+    return rule_beside_storm(t) | lesser_single_stalls(t) | (rate_waits ? rate : 0)
            | (is_unsafe && is_down_long ? elections : 0);
 }
 

@@ -55,6 +55,7 @@ static const struct {
     {"objectives", PART_NONE},
     {"variants", PART_NONE},
     {"ignore_store", PART_NONE},
+    {"phases", PART_NONE},
     {"assumed", PART_NONE},
     {"observed", PART_NONE},
 };

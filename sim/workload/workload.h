@@ -38,6 +38,9 @@ void workload_resume(struct world *w, const struct node *n);
 /* All operations that wait for this node have failed. */
 void workload_process_ended(struct world *w, const struct node *n);
 
+/* Schedules the first operations of a run. */
+void workload_reset(struct world *w);
+
 /* Handlers of events: the workload's interval is over; an operation reaches the resource. */
 void workload_tick(struct world *w);
 void workload_write(struct world *w, uint32_t slot);

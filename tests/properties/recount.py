@@ -228,6 +228,7 @@ def main() -> int:
     broken: Counter[str] = Counter()
     for seed in seeds:
         scenario, facts = draw(seed)
+        scenario["phases"] = "fixed_writes"  # see begin_writes()
         run, trace = program.run_with_trace(scenario)
         replay = Replay(scenario, facts, run, trace)
         for name, holds in [*check_times(replay, run), *check_counts(replay, run), *check_false_failovers(replay, run)]:

@@ -26,10 +26,6 @@ SHIFTS = [0, 0.13, 0.29, 0.61]
 RANKED = {"ballot_leader_election", "bully", "fast_leader_election", "health_check", "hirschberg_sinclair", "invitation",
           "manual_failover", "ring", "viewstamped_replication", "vrrp"}
 FIRST_IS_CONFIGURED = {"redis_sentinel"}  # n1 is the master of a new cluster
-# A known gap: the heartbeats of these count from the first election, whose random timeout spreads their phase only partly.
-# A fault's time still moves the share of runs by up to this much, near the median; the tail stays the same.
-# A drawn phase would remove that, but no stored run of Raft would repeat any more.
-PARTLY_DRAWN = {"raft": 0.25}
 # Options that add a timer or a choice, or take away a random time that would hide one.
 OPTIONS: dict[str, list[Json]] = {
     "invitation": [{"require_majority": True}],
@@ -86,11 +82,11 @@ def largest_difference(one: list[int], other: list[int]) -> tuple[float, int]:
     return max((abs(bisect_right(one, limit) - bisect_right(other, limit)) / len(one), limit) for limit in {*one, *other})
 
 
-def complaint(program: Program, base: Json, variants: Variants, seeds: range, known_gap: float) -> str | None:
+def complaint(program: Program, base: Json, variants: Variants, seeds: range) -> str | None:
     samples = sample(program, base, variants, seeds)
     assert all(len(values) == len(seeds) for values in samples.values())
     (difference, limit), one, other = max((largest_difference(samples[a], samples[b]), a, b) for a, b in combinations(samples, 2))
-    if difference <= max(known_gap, sqrt(log(2 / FALSE_ALARMS) / len(seeds))):
+    if difference <= sqrt(log(2 / FALSE_ALARMS) / len(seeds)):
         return None
     return (f"the shares of runs with a downtime above {limit} ms differ by {difference:.0%}"
             f"\n    {json.dumps(base | {'faults': variants[one]})}\n    {json.dumps(base | {'faults': variants[other]})}")
@@ -104,11 +100,11 @@ def main() -> int:
         for options in [{}, *OPTIONS.get(algorithm.name, [])]:
             base = {"algorithm": algorithm.name, algorithm.name: options, "cluster": {"nodes": 4}, "network": {"latency": "1ms"},
                     "duration": settled(algorithm, 2 * FAILOVERS_TO_SETTLE)}
-            for law in moved_faults, swapped_names:
-                known_gap = PARTLY_DRAWN.get(algorithm.name, 0) if law is moved_faults else 0
+            writes = {"workload": {"interval": time(0.4 * algorithm.failover)}}  # they can act as heartbeats
+            for law, scenario in (moved_faults, base), (moved_faults, base | writes), (swapped_names, base):
                 for variants in law(algorithm, has_store):
                     applied += 1
-                    if text := complaint(program, base, variants, seeds, known_gap):
+                    if text := complaint(program, scenario, variants, seeds):
                         broken += 1
                         print(f"{law.__name__}, {algorithm.name}: {text}")
     print(f"broken in {broken} of {applied} comparisons")

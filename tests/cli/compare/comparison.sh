@@ -25,7 +25,7 @@ ends_with 0 compare loss.db
 first_table | cmp -s - of_sweep || fail "sweep has another first table" of_sweep out
 omits 'is better\):'
 ends_with 0 compare loss.db --all
-matches ' timeout +downtime +time p50 +time p99 +changes +storms +brain +failovers$' '^  raft, 20% loss +150 ms +4[0-9.]+ s~ .* 8/8 +none +8/8$' \
+matches ' timeout +downtime +time p50 +time p99 +changes +storms +brain +failovers$' '^  raft, 20% loss +150 ms +[45][0-9.]+ s~ .* 8/8 +none +8/8$' \
     '^  bully, 20% loss .* 8/8$' '^  lease, 0% loss +15 s '
 row=$(grep -m1 '^  bully, 0% loss' out | tr -s ' ')
 ends_with 0 compare loss.db --metric failover_time.p50 --variant 'algorithm=bully, network.loss=0%'

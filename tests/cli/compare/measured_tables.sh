@@ -90,7 +90,7 @@ matches '^  Split brain: +raft and bully under "[^"]*"$' '^ +lease under "[^"]*"
 ends_with 0 compare late.db --format markdown
 matches '^\| pause \| [0-9.]+ m?s, [12] late writes?[ ,]' '^\| pause .*split brain [0-9]+ ms, [0-9]+ late writes'
 ends_with 0 sweep s.yaml --runs 6 --db pause.db "${two[@]}" --set 'workload={interval: 100ms, duration: 100ms, guard: none}' \
-    --set 'faults=[{at: 4s, for: 6s, pause: leader}]' --json
+    --set 'faults=[{at: 4s, for: 6s, pause: leader}]' --set phases=fixed --json
 omits 'had split brain'
 ends_with 0 compare pause.db --format markdown
 matches '\| split brain \| late writes \|' '^\| raft .*\| none \| 6/6 \| 6/6 \|$'

@@ -46,7 +46,7 @@ against 1 late.yaml late.yaml 20 --set 'faults.0.crash=all'
 figure runs_with_open_outage result "'worse'"
 figure runs_with_open_outage reason NULL
 # A longer outage that ends within the run is left to the metrics that the user chose.
-write two.yaml 'algorithm: raft' 'failure_timeout: 1s' 'cluster: {nodes: 3}' 'duration: 60s' \
+write two.yaml 'algorithm: raft' 'failure_timeout: 1s' 'cluster: {nodes: 3}' 'duration: 60s' 'phases: fixed' \
     'faults: [{at: 10s, for: 10s, crash: all}, {at: 58s..59s, every: 1h, crash: leader}]'
 against 1 two.yaml two.yaml 100 --set faults.0.for=15s --metric safety_violations
 against 1 two.yaml two.yaml 100 --set faults.0.for=15s --metric downtime.max

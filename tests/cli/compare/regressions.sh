@@ -87,7 +87,7 @@ compare 1 slow old --format markdown; matches 'a &lt;b> \\\| \\.c\\. \\\[d\\\]'
 ends_with 0 compare both.db --format markdown; matches '&lt;b>'; omits '<b>'; matches '^\*\*lost_time'
 
 # Databases of earlier versions lack some metrics.
-quickstart=(sweep quickstart --vary 'raft.pre_vote=false,true' --vary 'network.loss=0%,5%' --seeds 1..3 --quiet)
+quickstart=(sweep quickstart --vary 'raft.pre_vote=false,true' --vary 'network.loss=0%,5%' --seeds 1..3 --quiet --set phases=fixed)
 ends_with 0,1 "${quickstart[@]}" --db now.db
 ends_with 0,1 "${quickstart[@]}" --db now-slow.db --set raft.election_timeout=2s..2.1s
 for version in 0.1.0 0.2.0; do

@@ -77,7 +77,7 @@ grep -q "FAIL in 3 of 3 runs, first seed 1: <code>conclave why .* --run 1</code>
 "$conclave" report "$work/calm.db" -o "$work/calm.html"
 elections() { sed -n '/<h3>Elections over time/{n;s/.*base64,\([^"]*\)".*/\1/p}' "$1" | base64 -d; }
 [[ $(elections "$work/calm.html") == *" 0 won after"*" 1 won after"* ]] || fail "a variant without elections is left out"
-"$conclave" sweep scenarios/quickstart.yaml --seeds 1..2 --vary network.loss=0%,1%,2%,3%,4%,5%,6%,7%,8%,9%,10%,11% --quiet --db "$work/many.db" > "$work/log" 2>&1 || true
+"$conclave" sweep scenarios/quickstart.yaml --seeds 1..2 --vary network.loss=0%,1%,2%,3%,4%,5%,6%,7%,8%,9%,10%,11% --set phases=fixed --quiet --db "$work/many.db" > "$work/log" 2>&1 || true
 "$conclave" report "$work/many.db" -o "$work/many.html"
 (($(elections "$work/many.html" | grep -c ' won after') >= 9)) || fail "fewer than 9 of 12 variants have a row"
 
@@ -159,7 +159,7 @@ alert() { # FAULTS: prints the alert about more than one election an hour
 
 # The commands of the worst run name the election that makes it the worst. Here, that is the second
 # one after the start.
-"$conclave" run scenarios/quickstart.yaml --seed 4 --quiet --db "$work/four.db"
+"$conclave" run scenarios/quickstart.yaml --seed 4 --set phases=fixed --quiet --db "$work/four.db"
 "$conclave" report "$work/four.db" -o "$work/four.html"
 for command in why timeline; do
     grep -q "conclave $command .*four.db --run 1 --election 3" "$work/four.html" || fail "$command: of another election"

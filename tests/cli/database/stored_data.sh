@@ -146,11 +146,7 @@ cp spellings.db converted.db
 ends_with 0 run quickstart --db converted.db --quiet
 rm merged.db
 ends_with 0,1 merge merged.db spellings.db
-# Patroni's timers now have a drawn phase. Its files are still read, or the status would be 2.
-for run in $(sqlite3 spellings.db "SELECT id FROM run WHERE algorithm = 'patroni'"); do
-    for file in spellings.db converted.db merged.db; do ends_with 1 replay $file "$run" && says 'the first event that differs'; done
-done
-for run in $(sqlite3 spellings.db "SELECT id FROM run WHERE algorithm <> 'patroni'"); do
+for run in $(sqlite3 spellings.db 'SELECT id FROM run'); do
     for file in spellings.db converted.db merged.db; do ends_with 0 replay $file "$run"; done
     ends_with 0 run spellings.db "$run" --db "again-$run.db" --quiet
     ends_with 0 replay "again-$run.db" 1

@@ -10,6 +10,7 @@ cluster: {nodes: 3}
 network: {transport: tcp}
 duration: 30s
 leader_change_cost: 2s
+phases: fixed # as the version below would have run it
 workload: {interval: 200ms, guard: auto}
 faults: [{at: 10s..12s, for: 10s, isolate: leader}]
 YAML

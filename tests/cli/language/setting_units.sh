@@ -28,12 +28,17 @@ ends_with 0 run node.yaml --set "cluster.overrides.n2.$key=2048 writes"
 
 # These runs of 0.14.0 have a plain lag: in the file, in --set, with an own system file, and beside `assumed`.
 cp "$root/tests/data/databases/0.14.0/spellings.db" old.db
-# Their events no longer repeat, because the phase of Patroni's timers is now drawn. But the same replicas may lead:
-# the outage lasts about 23 s if one may, and 80 s if none may.
-for case in 4:2 5:8 6:2 7:2 12:8; do
-    ends_with 1 replay old.db "${case%:*}"
-    matches "^  downtime.max: stored ${case#*:}[0-9]\.[0-9]+, now ${case#*:}[0-9]\."
+hash_of() { sqlite3 "$1" "SELECT trace_hash FROM run WHERE id = $2"; }
+for id in 4 5 6 7 12; do
+    ends_with 0 replay old.db $id
+    ends_with 0 run old.db $id --db again$id.db
+    omits --set
+    [ "$(hash_of again$id.db 1)" = "$(hash_of old.db $id)" ] || fail "run $id has changed"
+    ends_with 0 replay again$id.db 1
 done
+# What the user types today counts bytes, also for an old run.
+ends_with 0 run old.db 4 --set 'expect=[downtime.max < 40s]'
+ends_with 1 run old.db 4 --set 'expect=[downtime.max < 40s]' --set $key=2048
 
 # A real configuration counts bytes, too.
 configure() { printf '%s\n' 'loop_wait: 10' 'ttl: 30' "maximum_lag_on_failover: $1" >patroni.yml; }

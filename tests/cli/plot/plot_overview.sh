@@ -48,7 +48,7 @@ omits 'Runs with'
 ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 320ms"]' --db crossed.db
 draws crossed.db
 has 2 'nohead back .*objective'
-ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 250ms"]' --db goal.db
+ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 250ms"]' --set phases=fixed --db goal.db
 draws goal.db
 has 2 'nohead back .*objective'
 has 1 ' FAIL"'

@@ -16,7 +16,7 @@ mkdir suite
 # ---- A variant that fails ----
 test_file suite/t.yaml 'algorithm: raft' 'runs: 20' 'expect: [failover_time.max < 3s]' "$variants"
 ends_with 1 sweep suite/t.yaml --json
-is 'variants[1].failed_goals[0].seed' 9
+is 'variants[1].failed_goals[0].seed' 8
 is 'variants[1].expectations[0].first_failed_seed' 1
 for target in suite suite/t.yaml; do
     ends_with 1 run "$target" --json --db "$(basename "$target").db"
@@ -24,10 +24,10 @@ for target in suite suite/t.yaml; do
     is 'scenarios[0].failed_runs' 0
     is 'scenarios[0].variants[0].outcome' passed
     is 'scenarios[0].variants[1].failed_runs' 20
-    is 'scenarios[0].variants[1].failed_goals[0].seed' 9
+    is 'scenarios[0].variants[1].failed_goals[0].seed' 8
 done
 ends_with 1 compare suite.db
-ends_with 1 run suite --quiet && says 'variant slow' 'seed 9' && omits 'variant fast'
+ends_with 1 run suite --quiet && says 'variant slow' 'seed 8' && omits 'variant fast'
 
 # ---- --seed and --variant select runs ----
 ends_with 1 run suite/t.yaml --seed 3 --json --junit one.xml --db one.db

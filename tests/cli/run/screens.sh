@@ -52,7 +52,7 @@ scenario 'algorithm: raft, duration: 9s, faults: [{at: 2s, crash: leader}], expe
 ends_with 1 run s.yaml && matches '^FAIL .* elections is 1$'
 
 # ---- `why` repeats --for as typed, and counts the rounds of an outage that took several timeouts ----
-scenario 'algorithm: raft, duration: 30s, network: {latency: 1ms..5ms, loss: 2%}, faults: [{at: 10s, for: 5s, crash: leader}]'
+scenario 'algorithm: raft, phases: fixed, duration: 30s, network: {latency: 1ms..5ms, loss: 2%}, faults: [{at: 10s, for: 5s, crash: leader}]'
 ends_with 0 why s.yaml --seed 941 --no-advice --for 'failover_time.max > 600ms'
 matches '^Problem  failover_time.max > 600ms holds' '^How +2 rounds failed' && omits 'In one of the outages'
 

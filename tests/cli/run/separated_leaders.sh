@@ -46,7 +46,8 @@ ends_with 0 run slow.yaml --runs 20 --set algorithm=raft --set 'faults=[{every: 
 
 # A comparison with runs of the old rule warns.
 cat "$root/tests/data/databases/0.10.0/sweep.db" >old.db
-ends_with 0 sweep quickstart --vary raft.pre_vote=false,true --vary network.loss=0%,5% --seeds 1..3 --db new.db && omits 'split brain by different rules'
+ends_with 0 sweep quickstart --vary raft.pre_vote=false,true --vary network.loss=0%,5% --seeds 1..3 --set phases=fixed --db new.db &&
+    omits 'split brain by different rules'
 ends_with 0 compare new.db --against old.db && says 'split brain by different rules'
 ends_with 0 run quickstart --db old.db
 ends_with 0 compare old.db && says 'split brain by different rules'

@@ -41,9 +41,9 @@ ends_with 0 run split.yaml --runs 20
 says 'seeds 1..20' 'add `split_brain == 0`'
 matches '^WARN  split_brain +in 20 of 20 runs; longest 100 s \(seed 1\)'
 ends_with 0 run rare.yaml --seeds 100 && says ', seed 100' '--runs 100'
-ends_with 1 run rare.yaml --runs 100 && says 'downtime.max < 300ms  violated in 3 of 100 runs (seed 5: 377 ms)'
-ends_with 1 run rare.yaml --runs 20 --set 'expect=[elections == 0, downtime.max < 300ms]'
-matches 'elections == 0 +violated in 20 of 20 runs' 'downtime.max < 300ms +violated in 1 of 20 runs'
+ends_with 1 run rare.yaml --runs 100 && says 'downtime.max < 300ms  violated in 2 of 100 runs (seed 22: 386 ms)'
+ends_with 1 run rare.yaml --runs 22 --set 'expect=[elections == 0, downtime.max < 300ms]'
+matches 'elections == 0 +violated in 22 of 22 runs' 'downtime.max < 300ms +violated in 1 of 22 runs'
 refuses 'either --runs or --seeds' run rare.yaml --runs 2 --seeds 1..2
 refuses 'either --runs or --seed' sweep rare.yaml --runs 2 --seed 1
 refuses 'above 0' hunt rare.yaml --runs 0 --for 'elections > 0'

@@ -51,7 +51,7 @@ for signal in KILL TERM; do
 done
 
 # --resume counts earlier runs, too. Of these seeds, only seed 15 has three split votes.
-sometimes=("$conclave" sweep scenarios/quickstart.yaml --set 'expect=[{sometimes: split_votes >= 3}]' --db "$work/some.db")
+sometimes=("$conclave" sweep scenarios/quickstart.yaml --set 'expect=[{sometimes: split_votes >= 3}]' --set phases=fixed --db "$work/some.db")
 "${sometimes[@]}" --seeds 15..15 > "$work/log" 2>&1
 "${sometimes[@]}" --seeds 15..30 --resume > "$work/one" 2> "$work/log" || fail "resume: forgot what was shown" "$work/one"
 grep -q "PASS  sometimes: split_votes >= 3  *true in 1 of 16 runs" "$work/one" || { cat "$work/one"; exit 1; }
@@ -97,10 +97,10 @@ grep -q "now   , version .* election 2 won: winner n[1-5]" "$work/log" || fail "
 sqlite3 "$work/one.db" "UPDATE run SET trace_hash = '0000000000000000' WHERE id = 7"
 if "$conclave" replay "$work/one.db" 7 --quiet > "$work/log"; then fail "replay: did not see the difference"; fi
 # For runs of another version, replay compares events and metrics, but not the trace hash.
-sqlite3 "$work/one.db" "UPDATE run SET version = '0.0.1'"
+sqlite3 "$work/one.db" "UPDATE run SET version = '0.99.0'"
 "$conclave" replay "$work/one.db" 7 > "$work/log" || fail "replay: compared the hashes of two versions" "$work/log"
-if "$conclave" replay "$work/one.db" 8 > "$work/log"; then fail "replay: did not see another winner of version 0.0.1"; fi
-grep -q "stored, version 0.0.1: .* election 2 won: winner n9" "$work/log" || fail "replay: not the first difference"
+if "$conclave" replay "$work/one.db" 8 > "$work/log"; then fail "replay: did not see another winner of version 0.99.0"; fi
+grep -q "stored, version 0.99.0: .* election 2 won: winner n9" "$work/log" || fail "replay: not the first difference"
 "$conclave" hunt scenarios/quickstart.yaml --seeds 1..200 --jobs 1 --for 'split_votes > 0' > "$work/one"
 "$conclave" hunt scenarios/quickstart.yaml --seeds 1..200 --jobs 3 --for 'split_votes > 0' > "$work/three"
 cmp "$work/one" "$work/three"

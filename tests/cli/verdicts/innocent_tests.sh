@@ -51,7 +51,7 @@ stall='{at: 12s, for: 3s, disk_stall: leader}'
 scenario 'workload: {interval: 100ms, acknowledged_by: resource, guard: fencing}' 'expect: [leader_changes <= 1]' \
     "faults: [{at: 5s, for: 3s, crash: leader}, $stall]"
 all_give 0
-all_give 1 --set workload.interval=10s
+all_give 1 --set workload.interval=10s --set phases=fixed_writes
 all_give 1 --set "faults=[$stall]"
 all_give 1 --set "faults=[{at: 5s, for: 3s, disk_stall: leader}, $stall]"
 

@@ -54,7 +54,7 @@ ends_with 1 run old.db 1 && says 'cannot be repeated'
 
 # ---- A fault needs a write only if it could delay one ----
 while read -r status target; do
-    scenario 'workload: {interval: 1s, guard: quorum}' 'expect: [write_outage.max < 5s]' \
+    scenario 'workload: {interval: 1s, guard: quorum}' 'phases: fixed_writes' 'expect: [write_outage.max < 5s]' \
         "faults: [{at: 5s..6s, for: 5s, isolate: leader}, {at: 20.2s, for: 100ms, pause: $target}]"
     ends_with "$status" run s.yaml --runs 10
 done <<'END'

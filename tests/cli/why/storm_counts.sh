@@ -3,7 +3,7 @@
 # shellcheck source=tests/library
 source "$(dirname "$0")/../../library"
 
-ends_with 0 why "$root/scenarios/quickstart.yaml" --set network.loss=40% --no-advice --json
+ends_with 0 why "$root/scenarios/quickstart.yaml" --set network.loss=40% --set phases=fixed --no-advice --json
 is storm.elections 23
 is storm.failed 4
 is storm.attempts 27

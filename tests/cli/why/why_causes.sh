@@ -10,7 +10,7 @@ has() { holds "$(count "$@") > 0"; }
 lacks() { holds "$(count "$@") = 0"; }
 
 # ---- A fault is not the cause of a problem that most seeds have without it ----------------------------
-scenario 'duration: 2m' 'algorithm: raft' 'cluster: {nodes: 5, regions: {eu: [n1, n2], us: [n3, n4], ap: [n5]}}' \
+scenario 'duration: 2m' 'algorithm: raft' 'phases: fixed' 'cluster: {nodes: 5, regions: {eu: [n1, n2], us: [n3, n4], ap: [n5]}}' \
     'network:' '  latency: 1ms' '  links:' \
     '    - {between: [eu, us], latency: "lognormal(70ms, 0.2)"}' \
     '    - {between: [eu, ap], latency: "lognormal(140ms, 0.2)"}' \
@@ -110,7 +110,7 @@ has outage_parts what 'none of the members is up'
 # ---- Raft loses writes because of the guard, and Sentinel by design -----------------------------------
 scenario 'algorithm: raft' 'cluster: {nodes: 3}' 'workload: {interval: 100ms, guard: none}' 'duration: 1m' \
     'raft: {check_quorum: true, pre_vote: true, election_timeout: 2s..4s, heartbeat_interval: 1s}' \
-    'faults: [{at: 20s, for: 20s, isolate: leader}]'
+    'phases: fixed' 'faults: [{at: 20s, for: 20s, isolate: leader}]'
 ask --json
 is 'harms[0].harm' lost_writes
 is 'harms[0].by_design' 0

@@ -49,7 +49,7 @@ ask --json
 omits 'the link from'
 
 # ---- A node resumes only when its last pause ends -----------------------------------------------------
-scenario 'algorithm: raft' 'duration: 20s' 'cluster: {nodes: 5}' 'workload: {interval: 100ms, guard: none}' \
+scenario 'algorithm: raft' 'duration: 20s' 'cluster: {nodes: 5}' 'workload: {interval: 100ms, guard: none}' 'phases: fixed' \
     'faults: [{at: 10s, for: 2s, pause: n2}, {at: 11s, for: 4s, pause: n2}]'
 ask
 says '`faults.0` ended.' '`faults.1` ended, and n2 resumed'

@@ -68,7 +68,7 @@ holds "json_array_length(j, '\$.storms') > 0"
 names
 
 # ---- Other seeds draw their own settings --------------------------------------------------------------
-scenario raft 3 20s 'draw: {network.loss: {0%: 9, 25%: 1}}' 'faults: [{at: 5s, for: 3s, crash: [n1, n2]}]'
+scenario raft 3 20s 'phases: fixed' 'draw: {network.loss: {0%: 9, 25%: 1}}' 'faults: [{at: 5s, for: 3s, crash: [n1, n2]}]'
 ask --seed 8 --for 'downtime.total > 300ms'
 is seeds_without_faults 20 && is problem_seeds_without_faults 0
 names network.loss

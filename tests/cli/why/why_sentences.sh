@@ -14,7 +14,7 @@ for election in 2 3 4; do
 done
 # A heartbeat can also be under way if the timeout is too short.
 scenario 'algorithm: raft' 'raft: {election_timeout: 150ms..300ms, heartbeat_interval: 200ms}' \
-    'cluster: {nodes: 3}' 'duration: 20s' 'network: {latency: 45ms}' 'workload: {interval: 0s}'
+    'cluster: {nodes: 3}' 'duration: 20s' 'network: {latency: 45ms}' 'workload: {interval: 0s}' 'phases: fixed'
 ask --election 2
 says 'the timeout is shorter than the usual time between messages'
 omits 'sent no message'

@@ -16,7 +16,7 @@ adds_up_to() {
 }
 
 # ---- Random loss causes a false failover after a necessary failover ----
-scenario 5 30s 'algorithm: raft' 'seed: 516' 'raft: {election_timeout: 150ms..300ms, heartbeat_interval: 50ms}' \
+scenario 5 30s 'algorithm: raft' 'seed: 516' 'phases: fixed' 'raft: {election_timeout: 150ms..300ms, heartbeat_interval: 50ms}' \
     'network: {latency: 8ms..12ms, loss: 1%}' 'faults: [{at: 10s, for: 10s, isolate: leader}]'
 why
 is election 3

@@ -60,7 +60,7 @@ Test(outage, a_long_time_without_a_candidate_is_explained_by_the_cut_before_it)
 {
     struct told_outage t;
     explain_outage(&t,
-                   "duration: 4m\ncluster: {nodes: 3}\nalgorithm: raft\n"
+                   "duration: 4m\ncluster: {nodes: 3}\nalgorithm: raft\nphases: fixed\n"
                    "raft: {election_timeout: 15s..30s, heartbeat_interval: 3s, "
                    "check_quorum: true}\n"
                    "network: {latency: \"uniform(200us, 1ms)\"}\n" WRITES

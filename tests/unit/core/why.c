@@ -449,7 +449,8 @@ Test(why, the_node_that_deposed_a_leader_is_named_with_its_reason)
            "n5 had raised the term. It became a candidate for term"};
     expect_told("duration: 40s\ncluster: {nodes: 5}\nalgorithm: raft\nnetwork: {latency: 80ms}\n"
                 "raft: {election_timeout: 1s..2s, heartbeat_interval: 200ms}\n"
-                "workload: {interval: 0s}\nfaults: [{at: 5s, for: 20s, isolate: n5}]\n",
+                "workload: {interval: 0s}\nfaults: [{at: 5s, for: 20s, isolate: n5}]\n"
+                "phases: fixed\n",
                 deposed, 4);
     static const char *const expired[]
         = {"became leader", "became a candidate", "stepped down because it could not renew"};

@@ -10,7 +10,7 @@ static struct running r;
 #define CUT_WITHOUT_FAILOVER                                                                       \
     "duration: 100s\ncluster: {nodes: 3}\nalgorithm: raft\nnetwork: {latency: 1ms}\n"              \
     "raft: {election_timeout: 20s..25s, heartbeat_interval: 100ms}\n"                              \
-    "workload: {guard: quorum}\nfaults: [{at: 50s, for: 15s, isolate: leader}]\n"
+    "workload: {guard: quorum}\nphases: fixed\nfaults: [{at: 50s, for: 15s, isolate: leader}]\n"
 
 static double failed_share(const char *interval)
 {

@@ -161,7 +161,7 @@ Test(extension, steps_with_a_duration_are_extended_unless_one_fails)
 }
 
 #define PATIENT(timeout)                                                                           \
-    RAFT "disk: {sync: 2ms}\nworkload: {interval: 100ms, timeout: " timeout "}\n"
+    RAFT "phases: fixed\ndisk: {sync: 2ms}\nworkload: {interval: 100ms, timeout: " timeout "}\n"
 
 Test(extension, a_write_that_waits_at_the_end_and_will_fail_begins_an_outage)
 {

@@ -86,7 +86,7 @@ Test(fault_targets, an_instant_fault_misses_a_node_that_is_down_only_if_it_needs
 Test(fault_targets, stalls_with_a_constant_uniform_or_exponential_gap_keep_their_times)
 {
     running_open(&r,
-                 "algorithm: raft\ncluster: {nodes: 3}\nduration: 10s\nhiccups:\n"
+                 "algorithm: raft\ncluster: {nodes: 3}\nduration: 10s\nphases: fixed\nhiccups:\n"
                  "- {pause: all, every: 2s, for: 1ms}\n"
                  "- {pause: all, every: 1s..3s, for: 1ms}\n"
                  "- {pause: all, every: 'uniform(1s, 3s)', for: 1ms}\n"

@@ -51,7 +51,7 @@ Test(headline_metrics, totals_include_an_outage_that_lasts_to_the_end)
 
 Test(headline_metrics, totals_include_harmless_stalls)
 {
-    run(RAFT WRITES "raft: {election_timeout: 1s..2s}\n"
+    run(RAFT WRITES "raft: {election_timeout: 1s..2s}\nphases: fixed\n"
                     "hiccups: [{pause: leader, every: 2s, for: 200ms}]\n");
     cr_expect_gt(metric("harmless_hiccups"), 3);
     cr_expect_float_eq(metric("startup_time") + metric("downtime.total"),

@@ -104,7 +104,8 @@ Test(measurements, a_healed_partition_does_not_take_the_blame_from_a_pause)
 
 Test(measurements, a_winner_whose_voter_has_just_stopped_is_not_partitioned)
 {
-    run(RAFT "duration: 6s\nraft: {check_quorum: true, stop_transfers: true}\nfaults:\n"
+    run(RAFT "phases: fixed\n"
+             "duration: 6s\nraft: {check_quorum: true, stop_transfers: true}\nfaults:\n"
              "  - {at: 3349ms, for: 984ms, pause: n2}\n  - {at: 3745ms, for: 488ms, stop: n1}\n",
         20169);
     cr_assert_eq(election(4)->vacant, election(3)->decided);

@@ -6,6 +6,7 @@ duration: 4m
 seed: 494
 cluster: {nodes: 3}
 algorithm: raft
+phases: fixed
 raft: {election_timeout: 15s..30s, heartbeat_interval: 3s, check_quorum: true}
 network: {latency: uniform(200us, 1ms)}
 workload: {interval: 100ms, guard: quorum}

@@ -15,7 +15,8 @@ Test(mongodb, after_a_clean_stop_of_the_primary_one_operation_fails)
 {
     struct override before = {"mongodb.shutdown_timeout", "0s"};
     for (unsigned old = 0; old < 2; old++) {
-        running_open(&r, THREE_MEMBERS "faults: [{at: 40s, stop: leader}]\n", &before, old);
+        running_open(&r, THREE_MEMBERS "phases: fixed_writes\nfaults: [{at: 40s, stop: leader}]\n",
+                     &before, old);
         for (uint64_t seed = 1; seed <= 20; seed++) {
             running_run(&r, seed);
             running_assert_safe(&r);

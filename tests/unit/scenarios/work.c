@@ -131,7 +131,7 @@ Test(work, a_hung_leader_keeps_its_role_until_all_its_hangs_have_ended)
 
 Test(work, the_watchdog_ends_a_hang_and_starts_the_process_again)
 {
-    run(BULLY LOAD("watchdog: 5s") "faults: [{at: 20100ms, hang: n3}]");
+    run(BULLY LOAD("watchdog: 5s") "phases: fixed_writes\nfaults: [{at: 20100ms, hang: n3}]");
     cr_assert_eq(result->watchdog_kill_count, 1);
     const struct watchdog_row *kill = result->watchdog_kills;
     cr_expect_eq(kill->at, 25 * SECOND);

@@ -9,6 +9,7 @@ static void with_leader(enum operation_guard guard)
     toy_init(&t, 3);
     t.config.every = 0;
     t.config.leader = 0;
+    t.scenario.phases = PHASES_FIXED_WRITES;
     t.scenario.workload
         = (struct workload){.interval = 100 * MILLISECOND,
                             .guard = guard,

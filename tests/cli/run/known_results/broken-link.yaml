@@ -1,6 +1,7 @@
 scenario: A late candidate in a won term adds no round
 duration: 90s
 algorithm: raft
+phases: fixed
 raft: {election_timeout: 500ms..1s, heartbeat_interval: 100ms}
 cluster: {nodes: 3}
 faults:

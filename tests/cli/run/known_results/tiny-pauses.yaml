@@ -1,5 +1,6 @@
 scenario: Pauses of 2 ms do not hide the spurious elections of a lossy network
 algorithm: raft
+phases: fixed
 cluster: {nodes: 3}
 duration: 2m
 network: {loss: 50%}
