@@ -8,9 +8,9 @@ about: |
       fault                                               downtime
       the primary steps down, with a handoff              9 ms
       the primary shuts down                              13 ms
-      the primary crashes or is isolated                  10.6 s; if an election fails, 21.5 s
+      the primary crashes or is isolated                  10.4 s; if an election fails, 21.5 s
       the primary steps down, without a handoff           10 to 11.5 s
-      the primary crashes, and one member is an arbiter   17.8 s
+      the primary crashes, and one member is an arbiter   17.2 s
 
     - `priority takeover`: when the member with the highest priority returns, it becomes the
       primary again after 10 to 11.5 s.

@@ -7,16 +7,16 @@ about: |
   About every 170 s, one of three members is isolated. MongoDB's defaults apply: heartbeats
   every 2 s, election timeouts of 10 to 11.5 s, and a dry run before each election.
 
-    - `random member`: partitions of 10 to 15 s cause 42 elections (30 to 52). Only those of
+    - `random member`: partitions of 10 to 15 s cause 43 elections (36 to 52). Only those of
       the primary cause an election, and none deposes a healthy primary.
     - `always the primary`: every partition isolates the primary. There are 126 to 127 elections,
       one for each partition.
-    - `no dry run`: there are 109 elections. 67 of them depose a healthy primary, because a
+    - `no dry run`: there are 111 elections. 70 of them depose a healthy primary, because a
       member returns with a higher term.
     - `outages of 5 s`: there is no election.
 
   A primary that reaches a majority exists for 98 % of the time, and for 94 % in `always the
-  primary`. A partition stops the clients' writes for 12 s on average, and for at most 22 s,
+  primary`. A partition stops the clients' writes for 13 s on average, and for at most 22 s,
   because a new primary first waits for the isolated member. All values are means over 20
   seeds.
 duration: 6h

@@ -20,7 +20,7 @@ CAUSES: dict[tuple[str, ...], str] = {
     ("consul partition outage",): "Consul dials a new connection for each vote request; the model waits for its only one.",
     ("kafka partition outage",): "Real controllers connect each direction on its own.",
     ("kafka pause outage",): "The program computes in no time, so it splits more votes than the model and real clusters.",
-    ("kube_scheduler partition outage", "zookeeper partition changes"): "The program's runs scatter around the model's median.",
+    ("kube_scheduler partition outage",): "The program's runs scatter around the model's median.",
 }
 
 

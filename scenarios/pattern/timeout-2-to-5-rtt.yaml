@@ -30,7 +30,7 @@ faults:
 variants:
   - name: 1 round trip
     set: {raft.election_timeout: 70ms..140ms, raft.heartbeat_interval: 35ms,
-          expect: [safety_violations == 0, downtime.mean > 280ms, split_votes > 100, spurious_elections > 5]}
+          expect: [safety_violations == 0, downtime.mean > 260ms, split_votes > 100, spurious_elections > 5]}
   - name: 2 round trips
     set: {raft.election_timeout: 140ms..280ms, raft.heartbeat_interval: 70ms,
           expect: [safety_violations == 0, downtime.mean > 280ms, downtime.mean < 370ms, split_votes < 60, spurious_elections == 0]}

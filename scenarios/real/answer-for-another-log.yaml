@@ -21,6 +21,7 @@ raft: {election_timeout: 150ms..300ms, heartbeat_interval: 50ms, pre_vote: true}
 libraft: {election_timeout: 150ms, heartbeat_timeout: 50ms, pre_vote: true}
 network: {latency: 2ms}
 workload: {interval: 2s, guard: quorum}
+phases: fixed # the faults are timed to the operations
 faults:
   - {at: 3500ms, transfer: n3}
   - {at: 3900ms, for: 1850ms, block: {from: n3, to: [n1, n2]}} # the operation of 4 s stays on n3

@@ -27,6 +27,7 @@ raft: {election_timeout: 150ms..300ms, heartbeat_interval: 50ms}
 libraft: {election_timeout: 150ms, heartbeat_timeout: 50ms, tick: 1ms}
 network: {latency: 2ms}
 workload: {interval: 1s, guard: quorum}
+phases: fixed # the faults are timed to the operations
 faults:
   - {at: 2500ms, transfer: n1}
   - {at: 2900ms, for: 300ms, block: {from: n1, to: [n3, n4, n5]}} # only n2 receives the operation of 3 s

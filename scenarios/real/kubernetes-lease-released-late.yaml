@@ -3,7 +3,7 @@ about: |
   This scenario shows a bug in the leader election of Kubernetes' client-go 0.34. Look at
   `leader_overlap_time`:
 
-      conclave run scenarios/real/kubernetes-lease-released-late.yaml --seed 11
+      conclave run scenarios/real/kubernetes-lease-released-late.yaml --seed 12
 
     1. The leader's requests to the API server are delayed for 15 s.
     2. The leader cannot renew its lease, and gives up after 10 s. With ReleaseOnCancel, it
@@ -14,7 +14,7 @@ about: |
     5. A third candidate finds a lease without a holder and takes it. The second leader keeps
        working for up to 12 s.
 
-  Two leaders act in 12 % of the runs, for up to 12 s. Without `release_on_cancel` this never
+  Two leaders act in 11 % of the runs, for up to 12 s. Without `release_on_cancel` this never
   happens.
 
   The reason is in tools/leaderelection/leaderelection.go. tryRelease() (line 326) fetches the
@@ -24,7 +24,7 @@ about: |
   line numbers belong to commit 32ce75a7d of kubernetes/client-go.
 duration: 60s
 settle: 0s
-seed: 11
+seed: 12
 cluster: {nodes: 3}
 algorithm: lease
 lease: {release_on_cancel: true}
