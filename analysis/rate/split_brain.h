@@ -19,7 +19,7 @@ struct other_causes {
 
 /* Repeats these seeds without the recurring stalls and the packet loss, until one has split brain.
  * Needs split_brain_may_be_everyday(). False: *failure says why. */
-[[nodiscard]] bool split_brain_find_other_causes(const struct scenario *scenario,
+[[nodiscard]] bool split_brain_find_other_causes(const struct scenario *written,
                                                  const uint64_t *seeds, size_t seed_count,
                                                  struct other_causes *found,
                                                  struct failure *failure);

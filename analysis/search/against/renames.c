@@ -24,15 +24,17 @@ static bool has_leftovers(struct partner_files files)
 /* Without carriage returns, which a checkout may add. */
 static bool copy_file(const char *from, const char *to)
 {
-    FILE *in = fopen(from, "rb"), *out = in != NULL ? fopen(to, "wb") : NULL;
+    FILE *in = fopen(from, "rb");
+    if (in == NULL)
+        return false;
+    FILE *out = fopen(to, "wb");
     bool good = out != NULL;
     for (int c; good && (c = getc(in)) != EOF;)
         good = c == '\r' || putc(c, out) != EOF;
     good = good && !ferror(in);
     if (out != NULL)
         good = fclose(out) == 0 && good;
-    if (in != NULL)
-        (void) fclose(in);
+    (void) fclose(in);
     return good;
 }
 

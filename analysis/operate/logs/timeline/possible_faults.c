@@ -143,7 +143,8 @@ void change_find_stalled_disks(const struct log_timeline *t, struct leadership *
     struct stalled_disks found = {0};
     struct evidence evidence = c->evidence;
     uint32_t working = 1; /* the leader, and the followers whose logs show no fault */
-    for (name_id who = 1; who <= t->log->member_count; who++) {
+    for (uint32_t m = 1; m <= t->log->member_count; m++) {
+        const name_id who = (name_id) m;
         const struct history *h = &t->histories->of[who];
         if (who == c->predecessor || !t->members[who].is_voter)
             continue;
