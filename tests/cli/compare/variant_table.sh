@@ -4,7 +4,7 @@ source "$(dirname "$0")/../../library"
 needs sqlite3 gnuplot
 cd "$work"
 unset COLUMNS
-echo '{duration: 20s, cluster: {nodes: 3}, algorithm: raft, faults: [{at: 10s, crash: leader}]}' >s.yaml
+echo '{duration: 20s, cluster: {nodes: 3}, algorithm: raft, phases: fixed, faults: [{at: 10s, crash: leader}]}' >s.yaml
 four=(s.yaml --runs 20 --vary 'raft.election_timeout=2s..3s,300ms..400ms,700ms..1s,150ms..300ms')
 median=(--set 'objectives=[failover_time.p50 < 600ms]')
 rows_are() { [ "$(awk '/^  [0-9]+m?s/ { print $1 }' out | paste -sd ' ')" = "$1" ] || fail "the rows are not: $1"; }

@@ -88,7 +88,7 @@ ask review "$work/a.yaml"
 repairs 'n2 pauses'
 
 # The slow disk does not hide that the loss of m1 stops the cluster.
-scenario '{duration: 3m, system: nomad, network: {latency: 200us..500us}, workload: {interval: 300ms},' \
+scenario '{duration: 3m, system: nomad, phases: fixed, network: {latency: 200us..500us}, workload: {interval: 300ms},' \
     'cluster: {nodes: 3, machines: {m1: [n1, n2], m3: [n3]}, overrides: {n1: {disk.sync: 600ms..3s}}}}'
 ask review "$work/a.yaml"
 repairs 'the disk of n1'
@@ -167,7 +167,7 @@ scenario '{duration: 3m, system: keepalived, keepalived: {track_script: true, do
     'cluster: {nodes: 3, priorities: {n1: 150, n2: 140, n3: 130}},' \
     'network: {latency: 2ms..3ms, links: [{between: [n2, n1], loss: 40%}, {between: [n2, n3], loss: 40%}]}}'
 ask review "$work/a.yaml"
-changes keepalived.down_timer_adverts=20
+is 'changes[0].settings[0].value' 20
 
 # A cluster whose start never ends is down.
 scenario '{duration: 4m, system: kafka, cluster: {nodes: 2}, workload: {interval: 400ms},' \

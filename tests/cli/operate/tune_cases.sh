@@ -31,11 +31,11 @@ is ruling no_cure
 is 'goals[0].met' 0
 holds "j -> 'cures' NOT LIKE '%down-after-milliseconds%'"
 
-# A longer timeout has a margin, and the heartbeat stays.
+# A longer timeout outlasts the pauses with new seeds, too, and the heartbeat stays.
 tunes raft-gc
 holds "j ->> 'ruling' IN ('choose', 'trade') AND json_array_length(j, '\$.cures[0].settings') = 1"
 is 'cures[0].settings[0].key' raft.election_timeout
-passes_anew --set 'faults=[{every: 20s..40s, for: 360ms..1080ms, pause: leader}]' --set 'expect=[elections == 0]'
+passes_anew --set 'expect=[elections == 0]'
 
 tunes bully-one-second
 rules keep

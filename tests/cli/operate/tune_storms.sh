@@ -37,7 +37,7 @@ holds "j -> 'cures' LIKE '%election-timeout%' AND j -> '\$.cures[0].remains' LIK
 echo '{algorithm: raft, cluster: {nodes: 5}, duration: 30s, network: {latency: "lognormal(110ms, 0.4)"}}' >s.yaml
 ends_with 0 tune s.yaml --set raft.election_timeout=1s..2s --json
 is ruling keep
-ends_with 0 why s.yaml --json
+ends_with 0 why s.yaml --set phases=fixed --json
 is 'changes[0].set' '["raft.election_timeout=500ms..1s"]' # 400 ms still has storms at 1.5 times the latency
 
 # The latency lasts, so the lease must also pass beyond the end of the run, also beside a fault that occurs once.

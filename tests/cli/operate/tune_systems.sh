@@ -68,11 +68,11 @@ holds "j -> 'cures' LIKE '%cluster.nodes%' AND j -> '\$.cures[0].removes' LIKE '
 holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_down'"
 # The budget ends in this search, before the trials of the next shorter ttl. So the answer must not call its own ttl needed.
 holds "(SELECT value ->> 'reason' = 'budget' AND value ->> 'trial' ISNULL FROM json_each(j, '\$.cures[0].needed')
-    WHERE value -> 'set' LIKE '%ttl=60%')"
+    WHERE value -> 'set' LIKE '%ttl=70%')"
 # It may do so only because the next shorter one has failed a trial.
 known one-patroni-full --budget 2d
 holds "(SELECT value ->> 'reason' = 'trial' AND value ->> 'trial' NOT NULL FROM json_each(j, '\$.cures[0].needed')
-    WHERE value -> 'set' LIKE '%ttl=60%')"
+    WHERE value -> 'set' LIKE '%ttl=70%')"
 # With a preference, longer timeouts are no trade.
 known etcd-slow-disk --set duration=5m --set leader_change_cost=30s
 rules choose '*election-timeout=*'

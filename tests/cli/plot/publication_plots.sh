@@ -68,7 +68,7 @@ ends_with 0 sweep paper.yaml --set 'faults=[{at: 1s..19s, crash: leader}]' --set
     --vary algorithm=raft,bully --vary cluster.nodes=3,5 --vary network.loss=0%,1% --seeds 1..2 --db few.db
 # Student's t for two unequal runs gives a very long interval.
 ends_with 0 sweep paper.yaml --set 'faults=[{at: 1s..19s, crash: leader}]' --set settle=0s --set raft.election_timeout=200ms..3s \
-    --vary cluster.nodes=3,5 --vary faults.0.crash=leader,follower --seeds 1..2 --db wide.db
+    --vary cluster.nodes=3,5 --vary faults.0.crash=leader,follower --seeds 1..2 --set phases=fixed --db wide.db
 ends_with 0 plot wide.db --kind trade-off --interval standard -o - --format gp --no-notes
 says 'head filled' 'Arrows: the interval continues beyond the axis.'
 ends_with 0 plot wide.db --kind sensitivity -o - --format gp --no-notes
