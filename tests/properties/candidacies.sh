@@ -12,6 +12,7 @@ algorithm: raft
 raft: {election_timeout: 150ms..200ms, heartbeat_interval: 50ms}
 cluster: {nodes: 5}
 duration: 60s
+phases: fixed
 network: {latency: 10ms..30ms}
 faults:
   - {every: 15s, for: 2s, partition: halves}

@@ -47,7 +47,7 @@ test("the page invites a click only when no faults are coming, and then waits fo
 });
 
 test("a visitor switches to a lease on three nodes, and sees it expire in the store", async () => {
-  const path = scenario("duration: 50s\nalgorithm: raft\ncluster: {nodes: 5}\nfaults: [{at: 11s, crash: leader}]\n");
+  const path = scenario("duration: 50s\nalgorithm: raft\nphases: fixed\ncluster: {nodes: 5}\nfaults: [{at: 11s, crash: leader}]\n");
   const page = await open(write([path]));
   const first = await traceHash(page);
   await changes(page, () => page.locator("#set-algorithm").selectOption("lease"));
@@ -242,7 +242,7 @@ test("the figures are those of `conclave run`", async () => {
     await page.getByText(`${title}: ${rows.length}`).click();
     assert.equal(await page.locator("#figures details", { hasText: title }).locator("td:first-child").count(), rows.length);
   }
-  await page.getByRole("row", { name: "5.000 s crash won n4 2 0.217 s" }).waitFor();
+  await page.getByRole("row", { name: "5.000 s crash won n4 2 0.199 s" }).waitFor();
   assert.equal(await page.locator(".expectations li").count(), run.expectations.length);
   await page.getByRole("row", { name: "split_votes" }).waitFor();
   await close(page);

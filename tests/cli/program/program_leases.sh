@@ -87,7 +87,8 @@ finds pause '/hold_until/d' resumed 'ok=false' 'and stopped leading'
 # ---- Excuses ----
 sed 's/needs="store",/& assumes=["no_pause"],/; s/"compare_and_swap", "lock", expect=self.me/"set", "lock"/' my_lease.py >excused.py
 ends_with 0 run lease-mistakes --program 'python3 excused.py' --set 'expect=[]'
-faults() { ends_with 0,1 run lease-mistakes --json --program "python3 ${3:-my_lease.py}" --set "faults=[$1]" --set duration=40s && holds "$2"; }
+faults() { ends_with 0,1 run lease-mistakes --json --program "python3 ${3:-my_lease.py}" --set "faults=[$1]" --set duration=40s --set phases=fixed_writes &&
+    holds "$2"; }
 excused="j ->> '\$.metrics.leader_overlaps' > 0 AND j ->> 'violations' = '[]'"
 faults '{at: 10s, wipe: store}, {at: 20s, wipe: store}, {at: 31s, wipe: store}' "$excused"
 slow_holder='{at: 10s, clock_drift: leader, to: -500000ppm}, {at: 15s, isolate: leader}'

@@ -21,7 +21,7 @@ raft='algorithm: raft, duration: 60s'
 run 'algorithm: raft, duration: 3s, faults: [{at: 1s, crash: leader}]'
 marks '' && both_say '% (including start-up)'
 says '<h3>Common alert rules' '<strong>ALERT' && omits 'class="(alert|problem)"'
-run "$raft, workload: {interval: 10s, guard: auto}, faults: [{at: 19990ms, crash: leader}]"
+run "$raft, phases: fixed, workload: {interval: 10s, guard: auto}, faults: [{at: 19990ms, crash: leader}]"
 marks '' && says 'write outage 10 s'
 run 'system: keepalived, duration: 60s, network: {latency: 1ms..5ms}, faults: [{at: 20s..22s, crash: leader}]' --runs 20
 marks ''
@@ -97,7 +97,7 @@ run "$first, {crash: leader, as: old}, {wait: leader != old}, {wait: 1 timeouts}
 ends_with 0 run s.yaml --runs 20
 
 # ---- The delay of a late write is no time with two leaders ----
-printf '%s\n' 'duration: 5m' 'system: patroni' 'cluster: {nodes: 2}' 'workload: {interval: 200ms}' 'faults:' \
+printf '%s\n' 'duration: 5m' 'system: patroni' 'cluster: {nodes: 2}' 'workload: {interval: 200ms}' 'phases: fixed' 'faults:' \
     '  - {at: 60s, for: 45s, pause: leader}' '  - {at: 149s, clock_drift: leader, to: -70%}' \
     '  - {at: 150s, for: 90s, isolate: leader}' >s.yaml
 ends_with 0 run s.yaml && says 'late stale writes: 1' ' in 1 period;' && omits 'could commit for'

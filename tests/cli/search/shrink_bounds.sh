@@ -62,7 +62,7 @@ fails_with raft.pre_vote=true
 
 # ---- A condition on a share of the time keeps the duration, and still gets its crash ----
 tests 'availability < 95%' 'algorithm: raft' 'raft: {election_timeout: 150ms..160ms}' 'cluster: {nodes: 5}' 'duration: 2m' \
-    'faults: [{at: 20s, for: 95s, latency: 100ms..250ms}]'
+    'phases: fixed' 'faults: [{at: 20s, for: 95s, latency: 100ms..250ms}]'
 inside t.yaml says 'duration: 2m'
 fails_with raft.pre_vote=true
 

@@ -103,7 +103,7 @@ for kind in pause disk_stall; do
 done
 # One occurrence without a target does not excuse the others.
 for kind in pause disk_stall; do
-    scenario 'duration: 4s' 'workload: {interval: 1s, guard: auto}' 'expect: [lost_writes == 0]' \
+    scenario 'duration: 4s' 'phases: fixed' 'workload: {interval: 1s, guard: auto}' 'expect: [lost_writes == 0]' \
         "faults: [{every: 130ms, for: 1ms, $kind: leader}]"
     ends_with 1 run s.yaml --json && is 'untested.faults[0].reason' no_write
     ends_with 0 run s.yaml --set workload.interval=10ms
@@ -138,12 +138,12 @@ ends_with 0 compare met.db
 scenario 'duration: 4s' 'workload: {interval: 100ms}' 'faults: [{at: 2s, disk_stall: follower}]'
 ends_with 0 run s.yaml "${goal[@]}"
 ends_with 0 run s.yaml "${goal[@]}" --set 'faults=[{at: 2s, for: 1s, disk_stall: n1}, {at: 2500ms, for: 1s, crash: n1}]'
-ends_with 1 run s.yaml "${goal[@]}" --set workload.interval=3s --set faults.0.at=3500ms
+ends_with 1 run s.yaml "${goal[@]}" --set workload.interval=3s --set faults.0.at=3500ms --set phases=fixed_writes
 ends_with 1 run s.yaml "${goal[@]}" --json --set 'faults=[{at: 1s, disk_stall: n1}, {at: 2050ms, for: 1ms, disk_stall: n2}]' &&
     is 'untested.faults[0].entry' faults.1
 
 # ---- --runs auto ----
-scenario 'duration: 2s' 'faults: [{at: 1s, crash: leader}]' 'objectives: [failover_time.p50 < 200ms]'
+scenario 'duration: 2s' 'phases: fixed' 'faults: [{at: 1s, crash: leader}]' 'objectives: [failover_time.p50 < 200ms]'
 ends_with 0 run s.yaml --runs auto --jobs 1 --json --db auto.db && is 'scenarios[0].objectives[0].verdict' passed
 holds "j ->> '\$.scenarios[0].runs' IN (256, 512, 1024)"
 mv out one.json

@@ -38,7 +38,7 @@ ends_with 0 why wants.yaml --json
 is 'changes[0].set[0]' raft.pre_vote=true && is 'changes[0].goals[0].met' 0 && is 'cures[0].settings[0].key' raft.pre_vote
 
 # A change that passes a few seeds by luck is no fix for a rare failure.
-write rare.yaml 'duration: 4s' 'algorithm: raft' 'cluster: {nodes: 3}' 'faults: [{at: 2s..3s, crash: leader}]' 'expect: [downtime.max < 600ms]'
+write rare.yaml 'duration: 4s' 'algorithm: raft' 'phases: fixed' 'cluster: {nodes: 3}' 'faults: [{at: 2s..3s, crash: leader}]' 'expect: [downtime.max < 600ms]'
 ends_with 0 why rare.yaml --seed 107 --json
 is failed_goal 'downtime.max < 600ms' && omits 'pre_vote=true'
 

@@ -23,7 +23,7 @@ sets raft.pre_vote=true
 is 'cures[0].tried' 1
 passes 'spurious_elections == 0' raft-two-faults.yaml
 in_full 0 run "$root/scenarios/latency-storm.yaml" --seeds 1..5
-matches 'election storms .*; 1.2 per run$'
+matches 'election storms .*; 1.6 per run$'
 
 # Timeouts grow from the user's values, in the user's words, and the answer has the slower failover.
 why raft-paused-leaders.yaml
@@ -103,7 +103,7 @@ in_full 0 why "${rare[@]}" --seed "$seed"
 matches '^Unsure +[0-9] of 200 runs' && omits '^(Fix|Keep)'
 
 # The verdict on a frequent problem is none on the rare split brain of this run.
-why patroni-rare-split-brain.yaml --seed 477
+why patroni-rare-split-brain.yaml --seed 1630
 is 'harms[0].harm' two_writers
 no_rows rare
 

@@ -23,7 +23,7 @@ agrees_with_run() {
 
 # ---- A storm without a winner, beside a fault that causes most of the won elections -------------------
 scenario 5 100s 'algorithm: raft' 'raft: {election_timeout: 150ms..160ms, heartbeat_interval: 50ms}' 'network: {latency: 5ms..10ms}' \
-    'faults: [{every: 10s, for: 1s, isolate: n3}, {at: 45s, for: 14s, latency: 100ms..250ms}]'
+    'phases: fixed' 'faults: [{every: 10s, for: 1s, isolate: n3}, {at: 45s, for: 14s, latency: 100ms..250ms}]'
 agrees_with_run storms
 is 'causes[0].entry' faults.1
 is 'causes[1].entry' faults.0
@@ -138,7 +138,7 @@ fi
 
 # ---- A fault long before a storm changes who leads in it, but adds none of its elections --------------
 scenario 5 4m 'algorithm: raft' 'raft: {election_timeout: 300ms..400ms, heartbeat_interval: 100ms}' \
-    'network: {latency: 10ms..30ms, loss: 0.5%}' \
+    'network: {latency: 10ms..30ms, loss: 0.5%}' 'phases: fixed' \
     'faults: [{at: 90s, for: 45s, loss: 60%}, {every: 40s, for: 200ms, pause: leader}, {at: 30s, for: 10s, crash: n2}]'
 ask why s.yaml --no-advice --json
 holds "j ->> '\$.causes[2].entry' = 'faults.2' AND j ->> '\$.causes[2].elections' > 0"

@@ -58,7 +58,7 @@ omits 'did not resign'
 
 # ---- The storm of the README ----
 cp "$root/scenarios/latency-storm.yaml" s.yaml
-for seed in 1 5; do
+for seed in 1 4; do
     COLUMNS=100 ask --seed $seed
     [ "$(sed '/^Details$/q' out | wc -l)" -le 22 ] || fail 'the explanation has more than 22 lines'
     matches '^ +5[0-9.]+ s  no election succeeded while the fault lasted \(`faults.0`\)$'
