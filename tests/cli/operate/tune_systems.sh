@@ -63,16 +63,16 @@ known sentinel-quorum3 --set faults=[] --set redis_sentinel.down-after-milliseco
 rules choose redis_sentinel.quorum=2
 holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_down'"
 # A single server cannot outlive a crash, but its lossy way to the store has a cure.
-known one-patroni-full
+known one-patroni-full --set phases=fixed
 holds "j -> 'cures' LIKE '%cluster.nodes%' AND j -> '\$.cures[0].removes' LIKE '%outage%'"
 holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_down'"
 # The budget ends in this search, before the trials of the next shorter ttl. So the answer must not call its own ttl needed.
 holds "(SELECT value ->> 'reason' = 'budget' AND value ->> 'trial' ISNULL FROM json_each(j, '\$.cures[0].needed')
-    WHERE value -> 'set' LIKE '%ttl=70%')"
+    WHERE value -> 'set' LIKE '%ttl=60%')"
 # It may do so only because the next shorter one has failed a trial.
-known one-patroni-full --budget 2d
+known one-patroni-full --set phases=fixed --budget 2d
 holds "(SELECT value ->> 'reason' = 'trial' AND value ->> 'trial' NOT NULL FROM json_each(j, '\$.cures[0].needed')
-    WHERE value -> 'set' LIKE '%ttl=70%')"
+    WHERE value -> 'set' LIKE '%ttl=50%')"
 # With a preference, longer timeouts are no trade.
 known etcd-slow-disk --set duration=5m --set leader_change_cost=30s
 rules choose '*election-timeout=*'

@@ -87,8 +87,7 @@ finds pause '/hold_until/d' resumed 'ok=false' 'and stopped leading'
 # ---- Excuses ----
 sed 's/needs="store",/& assumes=["no_pause"],/; s/"compare_and_swap", "lock", expect=self.me/"set", "lock"/' my_lease.py >excused.py
 ends_with 0 run lease-mistakes --program 'python3 excused.py' --set 'expect=[]'
-faults() { ends_with 0,1 run lease-mistakes --json --program "python3 ${3:-my_lease.py}" --set "faults=[$1]" --set duration=40s --set phases=fixed_writes &&
-    holds "$2"; }
+faults() { ends_with 0,1 run lease-mistakes --json --program "python3 ${3:-my_lease.py}" --set "faults=[$1]" --set duration=40s && holds "$2"; }
 excused="j ->> '\$.metrics.leader_overlaps' > 0 AND j ->> 'violations' = '[]'"
 faults '{at: 10s, wipe: store}, {at: 20s, wipe: store}, {at: 31s, wipe: store}' "$excused"
 slow_holder='{at: 10s, clock_drift: leader, to: -500000ppm}, {at: 15s, isolate: leader}'
@@ -97,7 +96,8 @@ sed '/drift_bound/d' my_lease.py >any_drift.py
 faults "$slow_holder" "j ->> '\$.violations[0].property' = 'one_leader'" any_drift.py
 
 # ---- A role ends during a pause, and a leader needs only the store ----
-faults '{at: 10s, for: 20s, pause: leader}' "j ->> '\$.metrics.stale_writes' = 0 AND j ->> '\$.metrics.leader_overlaps' = 0"
+# Only the write that the pause has interrupted is stale.
+faults '{at: 10s, for: 20s, pause: leader}' "j ->> '\$.metrics.stale_writes' = 1 AND j ->> '\$.metrics.leader_overlaps' = 0"
 faults '{at: 10s, crash: [n1, n2, n3]}' "j ->> '\$.metrics.availability' > 0.6"
 quick=(--set 'my_lease={ttl: 1s, interval: 300ms}' --set duration=5s --set settle=101s --set cluster.nodes=2)
 ends_with 0 run lease-mistakes "${lease[@]}" "${quick[@]}" --set heal=core --set 'faults=[{at: 2s, crash: store}]'
