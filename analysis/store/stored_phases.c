@@ -9,21 +9,11 @@
 /* These drew no phase, except for the check script of `vrrp`. A plug-in may have drawn one. */
 static bool had_fixed_timers(const struct algorithm *algorithm)
 {
-    static const char *const names[] = {"fast_leader_election",
-                                        "hashicorp_raft",
-                                        "hierarchical",
-                                        "invitation",
-                                        "kafka_controller",
-                                        "kraft",
-                                        "lease",
-                                        "manual_failover",
-                                        "mongodb",
-                                        "patroni",
-                                        "raft",
-                                        "textbook_lease",
-                                        "textbook_raft",
-                                        "vrrp",
-                                        "zookeeper_recipe"};
+    static const char *const names[]
+        = {"fast_leader_election", "hashicorp_raft", "hierarchical", "invitation",
+           "kafka_controller",     "kraft",          "lease",        "libraft",
+           "manual_failover",      "mongodb",        "patroni",      "raft",
+           "textbook_lease",       "textbook_raft",  "vrrp",         "zookeeper_recipe"};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++)
         if (strcmp(algorithm->name, names[i]) == 0)
             return true;

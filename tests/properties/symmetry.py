@@ -22,9 +22,10 @@ FALSE_ALARMS = 1e-5  # of one comparison; there are some hundreds
 FAILOVERS_TO_SETTLE = 4
 # Parts of a failover by which a fault moves. No period of a timer divides all of them.
 SHIFTS = [0, 0.13, 0.29, 0.61]
-# These rank all members by their id, by their address, or by a configured order.
-RANKED = {"ballot_leader_election", "bully", "fast_leader_election", "health_check", "hirschberg_sinclair", "invitation",
-          "manual_failover", "ring", "viewstamped_replication", "vrrp"}
+# These rank all members by their id, by their address, or by a configured order. `hierarchical` first contacts the
+# lowest id of a region.
+RANKED = {"ballot_leader_election", "bully", "fast_leader_election", "health_check", "hierarchical", "hirschberg_sinclair",
+          "invitation", "manual_failover", "ring", "viewstamped_replication", "vrrp"}
 FIRST_IS_CONFIGURED = {"redis_sentinel"}  # n1 is the master of a new cluster
 # Options that add a timer or a choice, or take away a random time that would hide one.
 OPTIONS: dict[str, list[Json]] = {
@@ -60,9 +61,8 @@ def swapped_names(algorithm: Algorithm, _has_store: bool) -> Iterator[Variants]:
         yield {name: [*before, {"at": at, "crash": name}] for name in names}
 
 
-def sample(program: Program, base: Json, variants: Variants, seeds: range) -> dict[str, list[int]]:
-    """The downtime of each run in milliseconds, sorted, by variant. An open outage counts as endless."""
-    scenario = base | {"variants": [{"name": name, "set": {"faults": faults}} for name, faults in variants.items()]}
+def sample(program: Program, scenario: Json, seeds: range) -> list[int]:
+    """The downtime of each run in milliseconds, sorted. An open outage counts as endless."""
     with tempfile.TemporaryDirectory() as folder:
         file, database = Path(folder) / "law.yaml", Path(folder) / "law.db"
         file.write_text(json.dumps(scenario), encoding="utf-8")
@@ -72,9 +72,9 @@ def sample(program: Program, base: Json, variants: Variants, seeds: range) -> di
             raise SystemExit(f"conclave sweep: {done.stderr}{json.dumps(scenario)}")
         with closing(sqlite3.connect(database)) as connection:
             rows = connection.execute("""
-                SELECT variant, coalesce(sum(iif(open, 1e18, end_ns - begin_ns)), 0)
+                SELECT coalesce(sum(iif(open, 1e18, end_ns - begin_ns)), 0)
                 FROM run LEFT JOIN outage ON run_id = run.id AND number > 0 GROUP BY run.id""").fetchall()
-    return {name: sorted(round(min(total, 1e18) / MS) for variant, total in rows if variant == name) for name in variants}
+    return sorted(round(min(total, 1e18) / MS) for total, in rows)
 
 
 def largest_difference(one: list[int], other: list[int]) -> tuple[float, int]:
@@ -83,7 +83,9 @@ def largest_difference(one: list[int], other: list[int]) -> tuple[float, int]:
 
 
 def complaint(program: Program, base: Json, variants: Variants, seeds: range) -> str | None:
-    samples = sample(program, base, variants, seeds)
+    # The bound below needs independent samples, so each variant has its own seeds.
+    samples = {name: sample(program, base | {"faults": faults}, range(seeds.start + i * len(seeds), seeds.stop + i * len(seeds)))
+               for i, (name, faults) in enumerate(variants.items())}
     assert all(len(values) == len(seeds) for values in samples.values())
     (difference, limit), one, other = max((largest_difference(samples[a], samples[b]), a, b) for a, b in combinations(samples, 2))
     if difference <= sqrt(log(2 / FALSE_ALARMS) / len(seeds)):

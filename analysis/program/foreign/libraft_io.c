@@ -299,8 +299,8 @@ static int io_start(struct raft_io *io, unsigned msecs, raft_io_tick_cb tick,
     s->tick = tick;
     s->receive = receive;
     s->tick_interval = s->config->tick > 0 ? s->config->tick : msecs * MILLISECOND;
-    node_set_timer(s->self, 0,
-                   s->tick_interval + node_random_range(s->self, s->config->tick_offset));
+    const sim_ns first = s->tick_interval - node_phase(s->self, s->tick_interval);
+    node_set_timer(s->self, 0, first + node_random_range(s->self, s->config->tick_offset));
     return 0;
 }
 
