@@ -306,6 +306,32 @@ static bool leaves_storm(const struct advice_table *t)
     return false;
 }
 
+/* Aim: a longer timeout that failed its first few runs by chance still gets its turn, if the rate
+ * of the choice is too high. */
+static bool retry_longer_timeouts(struct advice_table *t, struct aim aim,
+                                  struct allowance allowance, struct failure *failure)
+{
+    constexpr unsigned RETRIED_MAX = 2;
+    if (!rates_are_among(t, aim.asked) || !candidate_waits_longer(t->choice)
+        || !candidate_fails_rate(t, t->choice))
+        return true;
+    double size = 0;
+    for (unsigned i = 0; i < t->choice->adjustment_count; i++)
+        if (t->choice->adjustments[i]->is_main)
+            size = t->choice->adjustments[i]->size;
+    unsigned retried = 0;
+    for (const struct adjustment *a = t->adjustments; a < t->adjustments + t->adjustment_count;
+         a++) {
+        const bool is_next = a->is_main && a->is_longer && a->size > size;
+        if (!is_next || retried == RETRIED_MAX || budget_is_spent(t->bench.budget))
+            continue;
+        retried++;
+        if (!table_fill(t, candidate_with(t, t->choice, a), COLUMN_WRITTEN, DEPTH_SAMPLE, failure))
+            return false;
+    }
+    return retried == 0 || search_steps(t, aim, allowance, &t->choice, failure);
+}
+
 static bool find_choice(struct advice_table *t, struct failure *failure)
 {
     const uint64_t others = rule_findings(t, STANDING_OTHER) & ~rule_set_aside(t);
@@ -338,6 +364,8 @@ static bool find_choice(struct advice_table *t, struct failure *failure)
         if (!search_pairs(t, aim, all, &t->choice, failure))
             return false;
     }
+    if (!retry_longer_timeouts(t, aim, all, failure))
+        return false;
     /* Aim: a fix keeps the recovery if it can. The adjustment that restores it can need a second
      * one, as another replica can need a longer timeout. */
     const bool costs_recovery = rule_score(t, t->choice, aim).asked[RANK_DOWN]

@@ -28,6 +28,10 @@ holds "NOT j ->> 'found' AND j -> 'cures' NOT GLOB '*\"[234]s\"*'"
 ends_with 0 survive a.yaml --set failure_timeout=20s
 omits '^(Fix|Trade|Option +only helps:) '
 
+# A timeout whose first few runs have as much downtime as the present one still wins, if the shorter one fails its rate.
+ends_with 0 tune "$root/tests/properties/exam/jobs/j16.yaml" --json
+is set '["consul.raft_multiplier=4"]'
+
 # The rate also decides below the vendors' range, which begins at 5 s for a lock.
 tune "algorithm: lock, failure_timeout: 1s, workload: {guard: fencing}, hiccups: [{pause: all, every: exponential(5m), for: 1s..1.5s}]"
 holds "$(chosen failure_timeout) < 5"
