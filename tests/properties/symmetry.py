@@ -22,10 +22,11 @@ FALSE_ALARMS = 1e-5  # of one comparison; there are some hundreds
 FAILOVERS_TO_SETTLE = 4
 # Parts of a failover by which a fault moves. No period of a timer divides all of them.
 SHIFTS = [0, 0.13, 0.29, 0.61]
-# These rank all members by their id, by their address, or by a configured order. `hierarchical` first contacts the
-# lowest id of a region.
-RANKED = {"ballot_leader_election", "bully", "fast_leader_election", "health_check", "hierarchical", "hirschberg_sinclair",
-          "invitation", "manual_failover", "ring", "viewstamped_replication", "vrrp"}
+# These rank all members by their id, by their address, or by a configured order.
+RANKED = {"ballot_leader_election", "bully", "fast_leader_election", "health_check", "hirschberg_sinclair", "invitation",
+          "manual_failover", "ring", "viewstamped_replication", "vrrp"}
+# Options with which all members are equal. By default, `hierarchical` first contacts the lowest id of another region.
+EQUAL_WITH: dict[str, Json] = {"hierarchical": {"region_size": 4}}
 FIRST_IS_CONFIGURED = {"redis_sentinel"}  # n1 is the master of a new cluster
 # Options that add a timer or a choice, or take away a random time that would hide one.
 OPTIONS: dict[str, list[Json]] = {
@@ -103,7 +104,8 @@ def main() -> int:
             base = {"algorithm": algorithm.name, algorithm.name: options, "cluster": {"nodes": 4}, "network": {"latency": "1ms"},
                     "duration": settled(algorithm, 2 * FAILOVERS_TO_SETTLE)}
             writes = {"workload": {"interval": time(0.4 * algorithm.failover)}}  # they can act as heartbeats
-            for law, scenario in (moved_faults, base), (moved_faults, base | writes), (swapped_names, base):
+            equal = {algorithm.name: options | EQUAL_WITH.get(algorithm.name, {})}
+            for law, scenario in (moved_faults, base), (moved_faults, base | writes), (swapped_names, base | equal):
                 for variants in law(algorithm, has_store):
                     applied += 1
                     if text := complaint(program, scenario, variants, seeds):

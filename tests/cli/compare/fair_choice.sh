@@ -139,6 +139,7 @@ ends_with 0 check crash.yaml --set algorithm=bully --set 'network.latency=expone
 omits 'upper bound'
 sweep defaults 20 "${late[@]}" --vary algorithm=raft,bully
 chooses_nothing
+is no_choice untested
 sweep defaults 20 "${late[@]}" --set algorithm=bully --set bully.detection_timeout=1s --set bully.message_delay=15ms
 omits 'upper bound'
 ends_with 0 why defaults.yaml --seed 15 --set algorithm=bully "${late[@]}" --set cluster.nodes=5 --set duration=30s \

@@ -91,6 +91,8 @@ fix_is raft.pre_vote=true
 holds "j ->> '\$.cures[0].cost' NOT LIKE '%split brain%'"
 
 # A safety problem that was not asked about adds nothing to the fix, but `review` has its change.
+ends_with 0 why quorum-count --variant 'count 2' --json
+holds "j -> '\$.cures[0].settings' LIKE '%raft.quorum%' AND j -> '\$.cures[0].settings' NOT LIKE '%guard%'"
 ends_with 0 why quorum-count --variant 'count 2' --set phases=fixed --json
 fix_is raft.quorum=majority
 ends_with 1 review quorum-count --variant 'count 2'

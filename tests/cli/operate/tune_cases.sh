@@ -31,10 +31,11 @@ is ruling no_cure
 is 'goals[0].met' 0
 holds "j -> 'cures' NOT LIKE '%down-after-milliseconds%'"
 
-# A longer timeout outlasts the pauses with new seeds, too, and the heartbeat stays.
+# The fix is the shortest timeout whose rate passes. It holds with new seeds, and the heartbeat stays.
 tunes raft-gc
 holds "j ->> 'ruling' IN ('choose', 'trade') AND json_array_length(j, '\$.cures[0].settings') = 1"
 is 'cures[0].settings[0].key' raft.election_timeout
+is 'cures[0].settings[0].value' 1s..2s
 passes_anew --set 'expect=[elections == 0]'
 
 tunes bully-one-second

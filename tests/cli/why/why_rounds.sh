@@ -58,11 +58,15 @@ omits 'did not resign'
 
 # ---- The storm of the README ----
 cp "$root/scenarios/latency-storm.yaml" s.yaml
-for seed in 1 4; do
+for seed in 1 4 5; do
     COLUMNS=100 ask --seed $seed
     [ "$(sed '/^Details$/q' out | wc -l)" -le 22 ] || fail 'the explanation has more than 22 lines'
     matches '^ +5[0-9.]+ s  no election succeeded while the fault lasted \(`faults.0`\)$'
     omits '.{101}' '[Ff]ault [0-9]' '[0-9]\.[0-9]{4,} s'
+    if [ $seed = 5 ]; then # it has a second storm, whose rounds count, too
+        matches '^ +404 of 407 rounds in storms failed: the votes took longer than the timeout \(3[0-9]{2}\), other'
+        continue
+    fi
     read -r rounds won < <(sed -nE 's/^Problem *election storm .*: ([0-9]+) rounds, ([0-9]+) won.*/\1 \2/p' out)
     matches "^ +$((rounds - won)) of $rounds rounds failed: the votes took longer than the timeout \(3[0-9]{2}\).*\.$"
 done
