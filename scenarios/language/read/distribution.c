@@ -5,16 +5,30 @@
 #include "scenarios/language/read/refusal.h"
 #include "scenarios/language/samples/excerpt.h"
 #include "scenarios/language/samples/lines.h"
+#include "scenarios/language/samples/table.h"
 #include "scenarios/language/text/units.h"
 
-/* The name in `column=NAME`; empty for another word. */
+/* The name in `column=NAME`, without its quotes; empty for another word. */
 static struct slice chosen_column(struct slice word)
 {
     const char *equals = memchr(word.text, '=', word.length);
     const size_t key = equals != NULL ? (size_t) (equals - word.text) : 0;
     if (!is_word(trimmed(word.text, key), "column"))
         return (struct slice){"", 0};
-    return trimmed(equals + 1, word.length - key - 1);
+    struct slice name = trimmed(equals + 1, word.length - key - 1);
+    return table_take_cell(&name, ',');
+}
+
+/* The first comma outside double quotes; or NULL. */
+static const char *next_comma(struct slice text)
+{
+    bool is_quoted = false;
+    for (size_t i = 0; i < text.length; i++) {
+        is_quoted ^= text.text[i] == '"';
+        if (text.text[i] == ',' && !is_quoted)
+            return &text.text[i];
+    }
+    return NULL;
 }
 
 /* Reads `FILE`, and then the unit of its numbers, `rtt` and `column=NAME` in any order. */
@@ -26,7 +40,7 @@ static bool read_empirical(struct reader *r, const struct yaml *at, struct slice
     if (are_listed_samples(inside))
         return read_listed_samples(r, at, inside, into);
     while (path == NULL || inside.length > 0) {
-        const char *comma = memchr(inside.text, ',', inside.length);
+        const char *comma = next_comma(inside);
         const size_t length = comma != NULL ? (size_t) (comma - inside.text) : inside.length;
         const struct slice word = trimmed(inside.text, length);
         const struct slice column = chosen_column(word);

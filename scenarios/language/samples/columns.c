@@ -1,5 +1,6 @@
 #include "scenarios/language/samples/columns.h"
 
+#include <float.h>
 #include <string.h>
 
 #include "scenarios/language/samples/heading.h"
@@ -11,6 +12,11 @@ constexpr uint32_t CANDIDATES_KEPT = 8;
 /* Two durations are in ascending order too often. */
 constexpr uint32_t RISES_MIN = 2;
 constexpr uint32_t RISES_PER_FALL_MIN = 3; /* in a column of timestamps */
+/* Timestamps have an epoch if the first one is this many times their span. */
+constexpr double EPOCH_SPANS_MIN = 100;
+/* Timestamps are regular if at least so many intervals differ by at most this factor. */
+constexpr uint32_t REGULAR_RISES_MIN = 4;
+constexpr double REGULAR_STEP_RATIO_MAX = 2;
 
 static const char *const stalls[] = {"pause", "pauses", "stall", "stalls", "stw", NULL};
 
@@ -51,8 +57,8 @@ enum naming naming_of(struct slice name)
     static const char *const instants[]
         = {"start", "begin", "end", "at", "ts", "stamp", "epoch", "unix", "uptime", "offset", NULL};
     static const char *const attributes[]
-        = {"id",   "no",   "seq",  "count", "loss",  "host",   "status",
-           "size", "unit", "type", "kind",  "cause", "reason", NULL};
+        = {"id",     "no",   "seq",  "count", "num",  "number", "loss",   "host",
+           "status", "size", "unit", "type",  "kind", "cause",  "reason", NULL};
     const bool has_unit = unit_in_name(name) != NULL;
     if (has_any_word(name, other_times) || (!has_unit && has_any_word(name, attributes)))
         return NAMES_NO_TIMES;
@@ -135,25 +141,61 @@ bool names_column_of_times(const struct text_table *t)
 
 /* ---- Several candidates ---------------------------------------------------------------------- */
 
-static bool is_below(struct decimal a, struct decimal b)
+static void drop_candidate(struct columns *c, uint32_t i)
 {
-    for (; a.places < b.places; a.places++)
-        a.fraction *= 10;
-    for (; b.places < a.places; b.places++)
-        b.fraction *= 10;
-    return a.whole != b.whole ? a.whole < b.whole : a.fraction < b.fraction;
+    memmove(&c->candidates[i], &c->candidates[i + 1], (--c->count - i) * sizeof *c->candidates);
 }
 
-/* How often the numbers of a column rise and fall; all 0 unless each row has a number there. An
- * appended table can begin anew. */
+/* `PT0.1S` is a duration of ISO 8601, as Java prints it. */
+static bool is_text(struct slice cell)
+{
+    const bool is_iso = cell.length > 2 && memcmp(cell.text, "PT", 2) == 0;
+    return cell.length > 0 && is_heading_letter(cell.text[0]) && !is_iso;
+}
+
+static bool has_only_text(const struct text_table *t, uint32_t column)
+{
+    bool has_text = false;
+    for (struct table_line row = t->first_row; table_has_line(&row); table_advance(&row)) {
+        const struct slice cell = table_cell(row.text, t->separator, column);
+        if (cell.length > 0 && !is_text(cell))
+            return false;
+        has_text |= cell.length > 0;
+    }
+    return has_text;
+}
+
+/* `pause_name` only describes the pauses. With a unit in the name, text marks missing times. */
+static void drop_text_columns(const struct text_table *t, struct columns *c)
+{
+    if (c->count > CANDIDATES_KEPT)
+        return;
+    for (uint32_t i = c->count; c->count > 1 && i-- > 0;)
+        if (unit_in_name(column_name(t, c->candidates[i])) == NULL
+            && has_only_text(t, c->candidates[i]))
+            drop_candidate(c, i);
+}
+
+static double value_of(struct decimal number)
+{
+    double fraction = (double) number.fraction;
+    for (; number.places > 0; number.places--)
+        fraction /= 10;
+    return (double) number.whole + fraction;
+}
+
+/* How the numbers of a column rise and fall; all 0 unless each row has a number there. An appended
+ * table can begin anew. */
 struct steps {
     uint32_t rises, falls;
+    double first;             /* the number of the first row */
+    double smallest, largest; /* of the differences between two rows */
 };
 
 static struct steps steps_of(const struct text_table *t, uint32_t column)
 {
-    struct decimal last = {};
-    struct steps steps = {};
+    double last = 0;
+    struct steps steps = {.smallest = DBL_MAX};
     for (struct table_line row = t->first_row; table_has_line(&row); table_advance(&row)) {
         const struct slice cell = table_cell(row.text, t->separator, column);
         struct decimal number;
@@ -161,13 +203,28 @@ static struct steps steps_of(const struct text_table *t, uint32_t column)
         size_t used;
         if (!read_decimal(cell.text, cell.length, false, &number, &used, &why))
             return (struct steps){};
-        if (row.number > t->first_row.number && !row.follows_heading) {
-            steps.rises += is_below(last, number);
-            steps.falls += is_below(number, last);
+        const double value = value_of(number), step = value - last;
+        last = value;
+        if (row.number == t->first_row.number) {
+            steps.first = value;
+        } else if (!row.follows_heading) {
+            steps.rises += step > 0;
+            steps.falls += step < 0;
+            steps.smallest = step < steps.smallest ? step : steps.smallest;
+            steps.largest = step > steps.largest ? step : steps.largest;
         }
-        last = number;
     }
     return steps;
+}
+
+/* A clock counts from a distant epoch, or was read at regular intervals. Sorted durations do
+ * neither. */
+static bool is_like_clock(const struct steps *steps)
+{
+    const bool has_epoch = steps->first > EPOCH_SPANS_MIN * steps->largest * steps->rises;
+    const bool is_regular = steps->rises >= REGULAR_RISES_MIN
+                            && steps->largest <= REGULAR_STEP_RATIO_MAX * steps->smallest;
+    return has_epoch || is_regular;
 }
 
 /* `elapsed_ms` in the first column has durations if its numbers often fall. Timestamps do so only
@@ -185,7 +242,7 @@ static void add_first_column(const struct text_table *t, struct columns *c)
     c->count++;
 }
 
-/* Sorted durations rise, too. So beside `cpu_ms`, `time_ms` stays a candidate. */
+/* Sorted durations rise, too. So beside `cpu_ms`, an ascending `time_ms` can have them. */
 static bool has_peer(const struct text_table *t, const struct columns *c, uint32_t column)
 {
     const char *unit = unit_in_name(column_name(t, column));
@@ -202,12 +259,13 @@ static bool has_peer(const struct text_table *t, const struct columns *c, uint32
 static void drop_timestamps(const struct text_table *t, struct columns *c)
 {
     for (uint32_t i = 0; c->count > 1 && c->count <= CANDIDATES_KEPT && i < c->count; i++) {
-        if (!names_clock(column_name(t, c->candidates[i])) || has_peer(t, c, c->candidates[i]))
+        if (!names_clock(column_name(t, c->candidates[i])))
             continue;
         const struct steps steps = steps_of(t, c->candidates[i]);
-        if (steps.falls == 0 && steps.rises >= RISES_MIN) {
-            memmove(&c->candidates[i], &c->candidates[i + 1],
-                    (--c->count - i) * sizeof *c->candidates);
+        if (steps.falls > 0 || steps.rises < RISES_MIN)
+            continue;
+        if (is_like_clock(&steps) || !has_peer(t, c, c->candidates[i])) {
+            drop_candidate(c, i);
             return;
         }
     }
@@ -267,6 +325,7 @@ bool find_column_of_times(struct samples *s, const struct text_table *t, uint32_
     struct arena *arena = s->reader->arena;
     struct columns c = columns_of(t, s->words.column);
     sim_assert(c.count > 0);
+    drop_text_columns(t, &c);
     drop_timestamps(t, &c);
     if (s->words.column == NULL)
         add_first_column(t, &c);

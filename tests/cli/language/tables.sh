@@ -71,6 +71,9 @@ echo 'variants: [{name: own}, {name: whole, set: {disk.sync: "empirical(gc.csv, 
 ends_with 0 check gc.yaml --json && is 'samples[1].max' 9
 ends_with 0 sweep gc.yaml --runs 1 && rm gc.csv
 for run in 1 2; do ends_with 0 replay gc.db "$run"; done
+printf '%s\n' 'duration_ms,"pause, total (ms)"' 900,100 >comma.csv
+echo "$head"'disk: {sync: '\''empirical(comma.csv, column="pause, total (ms)")'\'} >comma.yaml
+ends_with 0 check comma.yaml --json && is 'samples[0].max' 0.1
 
 # ---- A command sees one version of a file ----
 printf '%snetwork: {latency: empirical(growing.txt)}\n' "$head" >growing.yaml
