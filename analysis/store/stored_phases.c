@@ -25,7 +25,8 @@ struct scenario *scenario_with_stored_phases(struct scenario *scenario, const ch
 {
     const bool fixes_timers = had_fixed_timers(scenario->algorithm);
     const bool is_old = system_compare_versions(version, FIRST_VERSION_OF_DRAWN_PHASES) < 0;
-    const bool would_differ = fixes_timers || scenario->workload.interval > 0;
+    const bool would_differ
+        = fixes_timers || scenario->workload.interval > 0 || scenario->transport == TRANSPORT_TCP;
     if (!is_old || !would_differ || scenario->phases != PHASES_DRAWN)
         return scenario;
     const struct override phases = {"phases", fixes_timers ? "fixed" : "fixed_writes"};

@@ -1,5 +1,5 @@
-/* Before 0.17.0, the seed drew no phase for the workload, nor for the timers of most algorithms.
- * Runs that were stored then keep that meaning, so that they still repeat. */
+/* Before 0.17.0, the seed drew no phase for the workload, for TCP's keep-alive, or for the timers
+ * of most algorithms. Runs that were stored then keep that meaning, so that they still repeat. */
 #ifndef CONCLAVE_STORE_STORED_PHASES_H
 #define CONCLAVE_STORE_STORED_PHASES_H
 

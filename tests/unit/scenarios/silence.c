@@ -131,6 +131,17 @@ Test(voided, a_crash_voids_no_invariant_of_raft)
     running_close(&r);
 }
 
+Test(silence, the_keep_alive_counts_from_the_last_message)
+{
+    running_open(&r,
+                 "duration: 4h\ncluster: {nodes: 2}\nsystem: postgres_lock\n"
+                 "faults: [{at: 1h, crash: leader}]\n",
+                 NULL, 0);
+    running_run(&r, 1);
+    cr_expect_float_eq(running_metric(&r, "downtime.max"), 7875, 60);
+    running_close(&r);
+}
+
 /* Linux needs 2 h 11 min. The limit of retransmissions would end the tests after 15 minutes. */
 Test(silence, tests_of_an_idle_connection_go_on_for_the_whole_keep_alive_time)
 {

@@ -58,6 +58,33 @@ Test(timer_phase, a_crash_at_a_fixed_time_has_the_failovers_of_one_at_a_random_t
     }
 }
 
+/* The share of runs in which a partition that outlasts the keep-alive by 3 s changes the leader. */
+static double share_of_lost_locks(const char *isolate_at)
+{
+    struct running r;
+    char yaml[400];
+    (void) snprintf(yaml, sizeof yaml,
+                    "duration: 2m\ncluster: {nodes: 4}\nnetwork: {latency: 1ms}\nalgorithm: lock\n"
+                    "faults: [{at: %s, for: 13s, isolate: leader}]\n",
+                    isolate_at);
+    running_open(&r, yaml, NULL, 0);
+    double share = 0;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        running_run(&r, seed);
+        share += (running_metric(&r, "leader_changes") > 0) / (double) SEEDS;
+    }
+    running_close(&r);
+    return share;
+}
+
+Test(timer_phase, the_keep_alive_ends_a_connection_as_often_at_any_fixed_time)
+{
+    const double before_probe = share_of_lost_locks("59s");
+    const double after_probe = share_of_lost_locks("61s");
+    cr_expect_gt(after_probe, 0.3);
+    cr_expect_float_eq(before_probe, after_probe, 0.2);
+}
+
 Test(timer_phase, manual_campaigns_keep_the_times_of_a_calculation_by_hand)
 {
     struct running r;
