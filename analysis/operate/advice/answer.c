@@ -68,16 +68,24 @@ static const char *suspects_words(struct advice_table *t)
     return adjustment_name(t, &present);
 }
 
-/* The groups behind the failed goals, or else behind the worst problem. `why` begins there, too. */
+/* The groups behind the failed goals, or else behind the worst problem. `why` begins there, too.
+ * A standard failure is its own cause. */
 static uint8_t main_cause(const struct adviser *a)
 {
     const struct advice_table *t = &a->table;
     const uint64_t shown = findings_distinct(t);
     uint8_t of_goals = 0, of_worst = 0;
+    bool knows_worst = false;
     for (unsigned i = 0; i < t->finding_count; i++) {
-        const uint8_t blamed = (shown & FINDING_BIT(i)) != 0 ? a->blamed[i] : 0;
-        of_goals |= symptom_of(t, &t->findings[i])->goal != NULL ? blamed : 0;
-        of_worst = of_worst != 0 ? of_worst : blamed;
+        const struct finding *f = &t->findings[i];
+        if ((shown & FINDING_BIT(i)) == 0)
+            continue;
+        of_goals |= symptom_of(t, f)->goal != NULL ? a->blamed[i] : 0;
+        if (knows_worst)
+            continue;
+        of_worst = a->blamed[i];
+        knows_worst = of_worst != 0
+                      || (f->column != COLUMN_CHECK && t->columns[f->column].role != ROLE_OWN);
     }
     return of_goals != 0 ? of_goals : of_worst;
 }

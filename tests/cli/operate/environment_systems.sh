@@ -88,11 +88,15 @@ ask review "$work/a.yaml"
 repairs 'n2 pauses'
 
 # The slow disk does not hide that the loss of m1 stops the cluster.
-scenario '{duration: 3m, system: nomad, phases: fixed, network: {latency: 200us..500us}, workload: {interval: 300ms},' \
+scenario '{duration: 3m, system: nomad, network: {latency: 200us..500us}, workload: {interval: 300ms},' \
     'cluster: {nodes: 3, machines: {m1: [n1, n2], m3: [n3]}, overrides: {n1: {disk.sync: 600ms..3s}}}}'
 ask review "$work/a.yaml"
-repairs 'the disk of n1'
-finds "value ->> 'harm' = 'stays_down'"
+finds "value ->> 'harm' = 'stays_down' AND value ->> 'kind' = 'failure' AND value ->> 'trouble' ISNULL"
+ends_with 0 review "$work/a.yaml"
+matches '^Repair +repair the disk of n1'
+# In a few of these runs n1 leads. Then the disk is a cause, but not that of the worst problem.
+ends_with 0 review "$work/a.yaml" --set phases=fixed
+matches '^Problem +no recovery .m1 lost' '^Cause +only for .*: the disk of n1'
 
 # Pauses that only Raft's shortest timeouts notice need a longer one.
 scenario '{duration: 12s, algorithm: raft, cluster: {nodes: 3}, network: {latency: 200us..500us},' \
