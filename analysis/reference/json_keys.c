@@ -95,7 +95,7 @@ static const struct json_key {
     {NULL, "elections[].false_failover", "whether it counts in the metric `false_failovers`"},
     {NULL, "elections[].recognized_ns",
      "when a majority of all nodes followed the winner, or null"},
-    {NULL, "elections[].rounds", "number of terms with a candidate"},
+    {NULL, "elections[].rounds", "number of terms that a candidate began"},
     {NULL, "elections[].candidates", "number of nodes that became candidates"},
     {NULL, "elections[].messages", "messages that the algorithm sent for the election"},
     {NULL, "leaderships[].node", "the leader"},

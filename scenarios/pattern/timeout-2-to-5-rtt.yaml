@@ -6,7 +6,7 @@ about: |
 
   Verdict: Partly true. Two round trips are best in a steady network, but loss and jitter need more. 5 to 15 s is far more than 2 to 5 round trips.
 
-  Seeds: 1..12
+  Seeds: 1..30
 
   Metrics: downtime.mean downtime.p99 split_votes spurious_elections
 
@@ -30,7 +30,8 @@ faults:
 variants:
   - name: 1 round trip
     set: {raft.election_timeout: 70ms..140ms, raft.heartbeat_interval: 35ms,
-          expect: [safety_violations == 0, downtime.mean > 260ms, split_votes > 100, spurious_elections > 5]}
+          expect: [safety_violations == 0, downtime.mean > 260ms, split_votes > 100, spurious_elections > 5],
+          objectives: [downtime.mean > 280ms]}
   - name: 2 round trips
     set: {raft.election_timeout: 140ms..280ms, raft.heartbeat_interval: 70ms,
           expect: [safety_violations == 0, downtime.mean > 280ms, downtime.mean < 370ms, split_votes < 60, spurious_elections == 0]}

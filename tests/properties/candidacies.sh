@@ -12,7 +12,6 @@ algorithm: raft
 raft: {election_timeout: 150ms..200ms, heartbeat_interval: 50ms}
 cluster: {nodes: 5}
 duration: 60s
-phases: fixed
 network: {latency: 10ms..30ms}
 faults:
   - {every: 15s, for: 2s, partition: halves}
@@ -29,8 +28,9 @@ YAML
 ends_with 0 run terms.yaml --db terms.db --trace trace.txt
 gives terms.db 'SELECT count(*) FROM conclave_candidacy' "$(grep -c ' campaigned' trace.txt)"
 gives terms.db 'SELECT count(DISTINCT term) = max(term), sum(election ISNULL) > 30 FROM conclave_candidacy' '1|1'
-gives terms.db 'SELECT count(*) FROM election e WHERE (rounds, candidates) <>
-    (SELECT count(DISTINCT term), count(DISTINCT node) FROM conclave_candidacy WHERE election = e.number)' 0
+# A member that returns with an older term is a candidate, but begins no round.
+gives terms.db 'SELECT count(*) FROM election e WHERE (rounds, candidates) <> (SELECT count(DISTINCT newest), count(DISTINCT node)
+    FROM (SELECT node, max(term) OVER (ORDER BY begin_ns) AS newest FROM conclave_candidacy WHERE election = e.number))' 0
 gives terms.db 'SELECT count(*) FROM conclave_split_brain' 0
 
 ends_with 0 run terms.yaml --db ends.db --set campaigns=manual --set duration=9s --set 'faults=[{at: 0s, for: 4s, isolate: n1},

@@ -93,7 +93,7 @@ holds "j ->> '\$.cures[0].cost' NOT LIKE '%split brain%'"
 # A safety problem that was not asked about adds nothing to the fix, but `review` has its change.
 ends_with 0 why quorum-count --variant 'count 2' --json
 holds "j -> '\$.cures[0].settings' LIKE '%raft.quorum%' AND j -> '\$.cures[0].settings' NOT LIKE '%guard%'"
-ends_with 0 why quorum-count --variant 'count 2' --set phases=fixed --json
+ends_with 0 why quorum-count --variant 'count 2' --set raft.pre_vote=true --json # pre-vote halves its downtime
 fix_is raft.quorum=majority
 ends_with 1 review quorum-count --variant 'count 2'
 matches '^Option +then .*workload.guard=quorum'

@@ -37,14 +37,14 @@ holds "j -> 'cures' LIKE '%election-timeout%' AND j -> '\$.cures[0].remains' LIK
 echo '{algorithm: raft, cluster: {nodes: 5}, duration: 30s, network: {latency: "lognormal(110ms, 0.4)"}}' >s.yaml
 ends_with 0 tune s.yaml --set raft.election_timeout=1s..2s --json
 is ruling keep
-ends_with 0 why s.yaml --set phases=fixed --json
+ends_with 0 why s.yaml --set 'network.latency=lognormal(130ms, 0.4)' --json
 is 'changes[0].set' '["raft.election_timeout=500ms..1s"]' # 400 ms still has storms at 1.5 times the latency
 
 # The latency lasts, so the lease must also pass beyond the end of the run, also beside a fault that occurs once.
 echo '{algorithm: lease, cluster: {nodes: 3}, duration: 2m, network: {latency: "lognormal(300ms, 1.5)"},
   faults: [{at: 5s, for: 100ms, pause: n3}]}' >s.yaml
 ends_with 0 tune s.yaml --for 'elections > 0' --json
-is 'cures[0].settings[0].value' 50s # 40 s passes all runs as written
+is 'cures[0].settings[0].value' 1m # 50 s passes all runs as written
 
 # With more loss, the runs end during an outage. That is no sign of a stable service.
 echo '{algorithm: lease, cluster: {nodes: 5}, duration: 2m, network: {transport: datagram, loss: 30%}}' >s.yaml

@@ -61,8 +61,8 @@ fails_with raft.election_timeout=1s..2s
 fails_with raft.pre_vote=true
 
 # ---- A condition on a share of the time keeps the duration, and still gets its crash ----
-tests 'availability < 95%' 'algorithm: raft' 'raft: {election_timeout: 150ms..160ms}' 'cluster: {nodes: 5}' 'duration: 2m' \
-    'phases: fixed' 'faults: [{at: 20s, for: 95s, latency: 100ms..250ms}]'
+tests 'availability < 90%' 'algorithm: raft' 'raft: {election_timeout: 150ms..160ms}' 'cluster: {nodes: 5}' 'duration: 2m' \
+    'faults: [{at: 20s, for: 95s, latency: 100ms..250ms}]'
 inside t.yaml says 'duration: 2m'
 fails_with raft.pre_vote=true
 

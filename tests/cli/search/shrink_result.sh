@@ -21,10 +21,10 @@ etcd: {election-timeout: 2000}
 cluster: {nodes: 3}
 duration: 1h
 workload: {interval: 0s}
-faults: [{every: 1m..3m, for: 1s..4s, isolate: random}]
+faults: [{every: 1m..3m, for: 3s..4s, isolate: follower}]
 variants: [{name: other, set: {system: etcd}}]
 END
-shrinks 'spurious_elections > 4' 12 1000
+shrinks 'spurious_elections > 5' 12 1000
 inside small.yaml says 'system: mongodb' 'electionTimeoutMillis: 2000' 'every: 1m..3m'
 inside small.yaml omits algorithm etcd
 ends_with 1 run small.yaml --set mongodb.electionTimeoutMillis=10000
