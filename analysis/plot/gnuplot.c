@@ -17,10 +17,16 @@
 #include "analysis/base/memory.h"
 #include "analysis/base/output_kinds.h"
 #include "analysis/base/program_path.h"
+#include "scenarios/language/text/arena.h"
+#include "sim/assert.h"
 
 #define SUDO "sudo "
 #define READ_SIZE ((size_t) 65536)
 #define MESSAGES_SHOWN 600 /* bytes */
+
+/* Follows each picture of a process that draws several. No SVG contains it, because gnuplot escapes
+ * the `<` of a text. */
+#define END_MARK "<end of picture>"
 
 /* The descriptors 0 to 2 of gnuplot. */
 enum { PROGRAM, PICTURE, MESSAGES, CHANNEL_COUNT };
@@ -30,7 +36,9 @@ struct received {
     size_t size, capacity;
 };
 
-struct exchange {
+struct gnuplot {
+    struct leftover_child child;
+    bool is_running;
     struct pollfd ours[CHANNEL_COUNT]; /* -1: closed */
     int theirs[CHANNEL_COUNT];
     const char *unsent;
@@ -128,7 +136,7 @@ static void close_end(int *end)
 
 /* This and the following functions return 0 or an errno. The program goes through a socket, because
  * send() raises no SIGPIPE if gnuplot ends early. */
-static int open_channels(struct exchange *x)
+static int open_channels(struct gnuplot *x)
 {
     for (int i = 0; i < CHANNEL_COUNT; i++) {
         int ends[2];
@@ -148,12 +156,12 @@ static int unless_transient(int error)
     return error == EINTR || error == EAGAIN ? 0 : error;
 }
 
-static int send_some(struct exchange *x)
+static int send_some(struct gnuplot *x)
 {
     int *end = &x->ours[PROGRAM].fd;
     const ssize_t sent = send(*end, x->unsent, x->unsent_size, MSG_NOSIGNAL);
     const bool has_ended = sent < 0 && (errno == EPIPE || errno == ECONNRESET);
-    if (has_ended || sent == (ssize_t) x->unsent_size) {
+    if (has_ended) {
         close_end(end);
         return 0;
     }
@@ -180,24 +188,41 @@ static int receive_some(int *end, struct received *r)
     return 0;
 }
 
-/* gnuplot can fill either pipe before it has read the whole program. */
-static int communicate(struct exchange *x)
+/* Removes END_MARK from the end of the picture. False: it has not arrived. */
+static bool take_end_mark(struct received *picture)
 {
-    int error = 0;
-    while (error == 0 && (x->ours[PICTURE].fd >= 0 || x->ours[MESSAGES].fd >= 0)) {
-        if (poll(x->ours, CHANNEL_COUNT, -1) < 0)
-            error = unless_transient(errno);
-        else if (x->ours[PICTURE].revents != 0)
-            error = receive_some(&x->ours[PICTURE].fd, &x->picture);
-        else if (x->ours[MESSAGES].revents != 0)
-            error = receive_some(&x->ours[MESSAGES].fd, &x->messages);
-        else
-            error = send_some(x);
-    }
-    return error;
+    static const char line[] = END_MARK "\n";
+    const size_t length = sizeof line - 1;
+    if (picture->size < length || strcmp(picture->bytes + picture->size - length, line) != 0)
+        return false;
+    picture->size -= length;
+    picture->bytes[picture->size] = '\0';
+    return true;
 }
 
-static int spawn(const struct exchange *x, pid_t *child)
+static bool has_output(const struct gnuplot *x)
+{
+    return x->ours[PICTURE].fd >= 0 || x->ours[MESSAGES].fd >= 0;
+}
+
+/* Waits until it can send or receive something. gnuplot can fill either pipe before it has read the
+ * whole program. */
+static int exchange_some(struct gnuplot *x)
+{
+    struct pollfd ready[CHANNEL_COUNT];
+    memcpy(ready, x->ours, sizeof ready);
+    if (x->unsent_size == 0)
+        ready[PROGRAM].fd = -1;
+    if (poll(ready, CHANNEL_COUNT, -1) < 0)
+        return unless_transient(errno);
+    if (ready[PICTURE].revents != 0)
+        return receive_some(&x->ours[PICTURE].fd, &x->picture);
+    if (ready[MESSAGES].revents != 0)
+        return receive_some(&x->ours[MESSAGES].fd, &x->messages);
+    return send_some(x);
+}
+
+static int spawn(const struct gnuplot *x, pid_t *child)
 {
     char *arguments[] = {(char *) "gnuplot", (char *) "--default-settings", (char *) "-", NULL};
     posix_spawn_file_actions_t actions;
@@ -292,24 +317,47 @@ static bool hand_over(struct received *picture, enum canvas_medium medium, FILE 
            || failure_set(failure, "writing the plot: %s", strerror(errno));
 }
 
-static bool draw(struct exchange *x, struct failure *failure)
+/* ---- The process ----------------------------------------------------------------------------- */
+
+static void close_ours(struct gnuplot *x)
 {
-    struct leftover_child child = {0};
-    int status, error = open_channels(x);
-    if (error == 0)
-        error = memory_check_error(spawn(x, &child.process));
-    const bool has_started = error == 0;
-    for (int i = 0; i < CHANNEL_COUNT; i++)
-        close_end(&x->theirs[i]);
-    if (has_started) {
-        leftovers_add_child(&child);
-        error = communicate(x);
-    }
     for (int i = 0; i < CHANNEL_COUNT; i++)
         close_end(&x->ours[i].fd);
-    if (!has_started)
+}
+
+static bool start(struct gnuplot *x, struct failure *failure)
+{
+    sim_assert(!x->is_running);
+    for (int i = 0; i < CHANNEL_COUNT; i++)
+        x->ours[i].fd = x->theirs[i] = -1;
+    int error = open_channels(x);
+    if (error == 0)
+        error = memory_check_error(spawn(x, &x->child.process));
+    for (int i = 0; i < CHANNEL_COUNT; i++)
+        close_end(&x->theirs[i]);
+    if (error != 0) {
+        close_ours(x);
         return not_started(error, failure);
-    const int wait_error = leftovers_await_child(&child, &status);
+    }
+    leftovers_add_child(&x->child);
+    x->is_running = true;
+    return true;
+}
+
+/* Sends the rest of the program, receives the rest of the output, and waits for gnuplot's end.
+ * `error` is that of an earlier exchange, or 0. */
+static bool finish(struct gnuplot *x, int error, struct failure *failure)
+{
+    sim_assert(x->is_running);
+    while (error == 0 && has_output(x)) {
+        if (x->unsent_size == 0)
+            close_end(&x->ours[PROGRAM].fd);
+        error = exchange_some(x);
+    }
+    close_ours(x);
+    x->is_running = false;
+    int status;
+    const int wait_error = leftovers_await_child(&x->child, &status);
     if (wait_error != 0)
         return failure_set(failure, "waiting for gnuplot: %s", strerror(wait_error));
     if (error != 0)
@@ -317,14 +365,53 @@ static bool draw(struct exchange *x, struct failure *failure)
     return ended_well(x->messages.bytes, status, failure);
 }
 
+struct gnuplot *gnuplot_create(void)
+{
+    return memory_array(1, sizeof(struct gnuplot));
+}
+
+bool gnuplot_destroy(struct gnuplot *x, struct failure *failure)
+{
+    const bool good = !x->is_running || finish(x, 0, failure);
+    free(x->picture.bytes);
+    free(x->messages.bytes);
+    free(x);
+    return good;
+}
+
 bool gnuplot_draw(const char *program, size_t size, enum canvas_medium medium, FILE *picture,
                   struct failure *failure)
 {
-    struct exchange x = {.unsent = program, .unsent_size = size};
-    for (int i = 0; i < CHANNEL_COUNT; i++)
-        x.ours[i].fd = x.theirs[i] = -1;
-    const bool good = draw(&x, failure) && hand_over(&x.picture, medium, picture, failure);
-    free(x.picture.bytes);
-    free(x.messages.bytes);
+    struct gnuplot *x = gnuplot_create();
+    x->unsent = program;
+    x->unsent_size = size;
+    const bool good = start(x, failure) && finish(x, 0, failure)
+                      && hand_over(&x->picture, medium, picture, failure);
+    return gnuplot_destroy(x, failure) && good;
+}
+
+bool gnuplot_draw_svg(struct gnuplot *x, const char *program, FILE *picture,
+                      struct failure *failure)
+{
+    /* Ends the picture, says so, and forgets the program's settings, variables and data. */
+    static const char epilogue[]
+        = "\nunset output\nreset session\nset print '-'\nprint '" END_MARK "'\n";
+    if (!x->is_running && !start(x, failure))
+        return false;
+    struct arena arena = {};
+    x->unsent = arena_format(&arena, "%s%s", program, epilogue);
+    x->unsent_size = strlen(x->unsent);
+    x->picture.size = 0;
+    int error = 0;
+    bool is_drawn = false;
+    while (error == 0 && !is_drawn && x->ours[PICTURE].fd >= 0) {
+        error = exchange_some(x);
+        is_drawn = x->unsent_size == 0 && take_end_mark(&x->picture);
+    }
+    /* Only at its end does gnuplot tell whether its messages are errors. */
+    const bool goes_on = is_drawn && is_complete(&x->picture, MEDIUM_SVG);
+    const bool good = (goes_on || finish(x, error, failure))
+                      && hand_over(&x->picture, MEDIUM_SVG, picture, failure);
+    arena_free(&arena);
     return good;
 }

@@ -7,6 +7,7 @@
 #include "analysis/base/json.h"
 #include "analysis/base/shell.h"
 #include "analysis/plot/colours.h"
+#include "analysis/plot/gnuplot.h"
 #include "analysis/record/origins.h"
 #include "analysis/store/read/events.h"
 #include "analysis/store/read/kept_values.h"
@@ -360,7 +361,10 @@ static bool report_simulated(struct report *r)
 bool report_write(struct report *r)
 {
     const bool observed = database_is_observed(r->database);
-    const bool good = write_head(r) && (observed ? report_observed(r) : report_simulated(r));
+    r->gnuplot = gnuplot_create();
+    bool good = write_head(r) && (observed ? report_observed(r) : report_simulated(r));
+    good = gnuplot_destroy(r->gnuplot, r->failure) && good;
+    r->gnuplot = NULL;
     arena_free(&r->arena);
     if (!good || r->failure->set)
         return false;

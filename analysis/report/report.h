@@ -44,6 +44,7 @@ struct report {
     size_t writer_time_count;
     struct playable_run *playable; /* the runs for which report_play_button() was asked */
     uint32_t playable_count;
+    struct gnuplot *gnuplot;         /* draws all pictures; report_write() owns it */
     size_t picture_bytes;            /* of the pictures so far */
     struct stored_overview overview; /* report_write() reads it */
     struct arena arena;              /* of report_write(), which reports its failure and frees it */
