@@ -50,8 +50,6 @@ bool alert_rules_plan(struct alert_rules *rules, const struct survey *survey, st
 
 /* The rule file for Prometheus. Without rules it is still valid, and a comment says why. */
 void alert_rules_write(FILE *out, const struct alert_rules *rules);
-/* A rule without a gap, as a valid file of its own. */
-void alert_rule_write_yaml(FILE *out, const struct alert_rules *rules, enum alert_rule_kind kind);
 /* One sentence of plain text, without a newline: when the rule fires, or why there is no such rule.
  * With a `count` of 0, all kinds have the same sentence. */
 void alert_rule_write_words(FILE *out, const struct alert_rules *rules, enum alert_rule_kind kind);

@@ -189,12 +189,6 @@ static void write_rule(FILE *out, const struct alert_rules *rules, enum alert_ru
     fputc('\n', out);
 }
 
-void alert_rule_write_yaml(FILE *out, const struct alert_rules *rules, enum alert_rule_kind kind)
-{
-    begin_group(out);
-    write_rule(out, rules, kind);
-}
-
 void alert_rules_write(FILE *out, const struct alert_rules *rules)
 {
     if (rules->count == 0) {

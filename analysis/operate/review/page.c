@@ -271,12 +271,12 @@ static void put_checklist(const struct writer *w)
                          arena_format(p->arena, "The model leaves out %s.", missing));
 }
 
-/* Copies the block above it. If the browser forbids that, the block is at least selected. */
+/* Copies the block below it. If the browser forbids that, the block is at least selected. */
 static const char copy_button[]
-    = "<p><button class=\"copy\" onclick=\"const block = this.parentNode.previousElementSibling; "
+    = "<p><button class=\"copy\" onclick=\"const block = this.parentNode.nextElementSibling; "
       "getSelection().selectAllChildren(block); "
       "navigator.clipboard?.writeText(block.textContent)"
-      ".then(() => this.textContent = 'Copied', () => {})\">Copy this rule</button></p>\n";
+      ".then(() => this.textContent = 'Copied', () => {})\">Copy all rules</button></p>\n";
 
 static void put_alerts(const struct writer *w)
 {
@@ -285,25 +285,18 @@ static void put_alerts(const struct writer *w)
     if (*w->review->scenario->system == '\0')
         return;
     sheet_put(p, SHEET_HEADING, "Alerts");
+    struct builder b;
     for (unsigned kind = 0; kind < (rules->count > 0 ? ALERT_RULE_COUNT : 1); kind++) {
-        struct builder b;
         alert_rule_write_words(builder_open(&b, p->arena), rules, kind);
         sheet_put_marked(p, SHEET_PARAGRAPH, builder_close(&b));
-        if (rules->of[kind].gap != ALERT_GAP_NONE)
-            continue;
-        alert_rule_write_yaml(builder_open(&b, p->arena), rules, kind);
-        sheet_put_code(p, builder_close(&b));
-        sheet_put_html(p, copy_button);
     }
     if (rules->count == 0)
         return;
-    sheet_put(p, SHEET_NOTE,
-              "The rules assume that the job \"%s\" scrapes each member of this cluster, and "
-              "nothing else, at least every %u s.",
-              rules->job, ALERT_SCRAPE_SECONDS);
-    if (rules->setup != NULL)
-        sheet_put_marked(p, SHEET_NOTE, rules->setup);
-    sheet_put_marked(p, SHEET_NOTE, "`--alerts FILE` writes these rules for Prometheus.");
+    sheet_put_marked(p, SHEET_PARAGRAPH,
+                     "This is the rule file for Prometheus, which `--alerts FILE` also writes:");
+    sheet_put_html(p, copy_button);
+    alert_rules_write(builder_open(&b, p->arena), rules);
+    sheet_put_code(p, builder_close(&b));
 }
 
 /* ---- Reproducing the trials ------------------------------------------------------------------ */

@@ -25,11 +25,12 @@ for series in "${recordings[@]}"; do
     promtool test rules stories.json >out 2>&1 || fail "$series fires other alerts"
 done
 
-# The report has each line of the rules, to copy. Its checklist colours every "no", and it has no column without content.
+# The report has the rules as one file, to copy. Its checklist colours every "no", and it has no column without content.
 ends_with 0,1 review a.yaml --alerts rules.yml -o a.md --quiet
-if grep '^      ' rules.yml | grep -vxFf a.md; then fail "the report lacks these lines of the rules"; fi
-awk '/^```/ { file = "" } /^groups:$/ { file = "block" ++blocks ".yml" } file != "" { print >file }' a.md
-promtool check rules block{1,2,3,4}.yml >out 2>&1 || fail "promtool refuses a block of the report"
+sed -n '/^## Alerts/,$p' a.md | awk '/^```/ { fences++; next } fences == 1' >block.yml
+promtool check rules block.yml >out 2>&1 || fail "promtool refuses the block of the report"
+inside out says '4 rules found'
+if grep '^      ' rules.yml | grep -vxFf block.yml; then fail "the block lacks these lines of the rules"; fi
 echo '{duration: 1m, system: etcd, cluster: {nodes: 3}}' >a.yaml
 ends_with 0,1 review a.yaml -o a.html --quiet
 grep -q '<tr class="limit">.*<b>no</b>' a.html || fail "a no has no colour"
