@@ -105,6 +105,38 @@ static void write_lead(struct report *r, const struct overview *o)
         write_headlines(r, &v->headlines);
 }
 
+static bool has_false_failovers(const struct report *r)
+{
+    for (uint32_t i = 0; i < r->groups.count; i++)
+        if (r->verdict->facts[i].shows_rate || r->sums[i].false_failovers.runs > 0)
+            return true;
+    return r->verdict->has_rates;
+}
+
+static bool has_split_brain(const struct report *r)
+{
+    for (uint32_t i = 0; i < r->groups.count; i++)
+        if (problems_have(&r->problems[i], PROBLEM_SPLIT_BRAIN))
+            return true;
+    return false;
+}
+
+static void write_term(struct report *r, const char *definition)
+{
+    char words[WORDING_TEXT_MAX];
+    report_element(r->out, "<p class=\"note term\">",
+                   wording_text(words, &r->groups.wording, definition), "</p>\n");
+}
+
+/* A report has readers who have seen neither the command nor the manual. */
+static void write_terms(struct report *r)
+{
+    if (has_false_failovers(r))
+        write_term(r, "A false failover replaces a leader that is healthy, or only stalled.");
+    if (has_split_brain(r))
+        write_term(r, "Split brain means that two leaders can both write.");
+}
+
 /* The plot stands between the answer and the notes, so the gravest ones are announced above it. */
 static void write_doubt(struct report *r, bool has_table)
 {
@@ -239,6 +271,16 @@ static bool is_long_list(const struct overview *o)
     return o->grid.cells == NULL && o->row_count > TABLE_ROWS_MAX;
 }
 
+/* The key of the signs follows all tables. page.css moves it up to the first one, if only that one
+ * has signs. */
+static bool key_is_of_first_table(const struct overview *o)
+{
+    for (size_t i = 0; i < o->further_count; i++)
+        if (o->further[i].has_signs)
+            return false;
+    return o->grid.cells != NULL && o->further_count > 0;
+}
+
 static void write_table(struct report *r, const struct overview *whole)
 {
     struct overview o = *whole;
@@ -259,7 +301,9 @@ static void write_table(struct report *r, const struct overview *whole)
         for (uint32_t i = 0; i < o.row_count; i++)
             o.players[o.rows[i]] = report_play_button(r, o.rows[i]);
     }
+    fputs(key_is_of_first_table(&o) ? "<div class=\"key-of-first\">\n" : "<div>\n", r->out);
     const struct overview_notes notes = overview_write_html(r->out, &o);
+    fputs("</div>\n", r->out);
     for (unsigned i = 0; i < notes.count; i++)
         report_element(r->out, i == 0 ? "<ul class=\"note\">\n<li>" : "<li>", notes.lines[i],
                        i + 1 == notes.count ? "</li>\n</ul>\n" : "</li>\n");
@@ -303,6 +347,7 @@ bool report_answer(struct report *r)
         return false;
     write_title(r);
     write_lead(r, &o);
+    write_terms(r);
     const bool has_table = r->groups.count > 1 || v->checks.has_objectives;
     write_doubt(r, has_table);
     if (!report_default_plot(r, is_long_list(&o) ? r->shown_source : r->source))

@@ -16,6 +16,14 @@ for (const table of document.querySelectorAll("table.sortable")) {
   }));
 }
 
+// On a phone, a rate such as "640/month" can take two lines. Browsers do not break a line after a slash.
+for (const cell of document.querySelectorAll(".curves td, .blocks td")) {
+    const value = (cell.querySelector("mark") ?? cell).firstChild;
+    const slash = value instanceof Text ? value.data.indexOf("/") : -1;
+    if (slash >= 0)
+        value.splitText(slash + 1).before(document.createElement("wbr"));
+}
+
 // A run's button opens the playground, which this page holds once, with the run inside.
 for (const button of document.querySelectorAll("button.play"))
   button.addEventListener("click", () => {

@@ -34,13 +34,13 @@ grep -q "<p>This is a first scenario to run" "$work/page.html" || fail "the page
 worst=$("$conclave" report "$work/worst.db" | sed -n 's/^<p>Seed \([0-9]*\)\..* could commit for \([0-9.]* s\).*/longest \2 (seed \1)/p')
 equal 'the worst run' "$worst" "$("$conclave" report "$work/worst.db" | grep -o 'runs; longest [0-9.]* s (seed [0-9]*)' | cut -d' ' -f2-)"
 
-# Above and below the plot, a grid has exactly the words of the terminal. The plot has a wide and a narrow form.
+# Above and below the plot, a grid has exactly the words of the terminal, and explains its terms. The plot has a wide and a narrow form.
 echo '{duration: 20s, cluster: {nodes: 3}, algorithm: raft, faults: [{at: 5s, for: 5s, isolate: leader}]}' > "$work/cut.yaml"
 for factors in network.latency=1ms,5ms,9ms 'network.latency=1ms,5ms --vary cluster.nodes=3,5'; do
     read -ra more <<< "$factors"
     "$conclave" sweep "$work/cut.yaml" --runs 5 --vary algorithm=raft,bully --vary "${more[@]}" --quiet --replace --db "$work/cut.db"
     "$conclave" report "$work/cut.db" -o "$work/cut.html"
-    equal "the first screen of $factors" "$(first_screen "$work/cut.html" | grep -v '<h1>\|<figure>' | words)" "$("$conclave" compare "$work/cut.db" | text_words)"
+    equal "the first screen of $factors" "$(first_screen "$work/cut.html" | grep -v '<h1>\|<figure>\|class="note term"' | words)" "$("$conclave" compare "$work/cut.db" | text_words)"
     inside "$work/cut.html" says '<dt class="problem">Split brain</dt><dd>bully' '!</i></mark>'
 done
 width() { picture "$work/cut.html" "$1" | sed -n 's/.*viewBox="0 0 \([0-9]*\).*/\1/p' | sed -n 1p; }
