@@ -15,8 +15,10 @@
 #include "analysis/runner/summary/summary.h"
 #include "scenarios/language/advice/advice.h"
 #include "scenarios/language/read/catalog.h"
+#include "scenarios/language/read/variants.h"
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/wording.h"
+#include "scenarios/language/text/yaml.h"
 #include "sim/steps/step.h"
 
 #define MEMORY_MAX (UINT64_C(512) << 20) /* of the simulated cluster */
@@ -45,12 +47,24 @@ static bool simulate(struct playground *p, uint64_t seed)
     return ran;
 }
 
+/* A page has no files to read. False after a diagnostic. */
+static bool stands_alone(const struct document *document, struct diagnostics *wrong)
+{
+    const struct yaml *key = NULL;
+    if (yaml_find(document_tree(document), "extends", &key) == NULL)
+        return true;
+    diagnostics_add(wrong, key->source->name, key->line, key->column, NULL, 0,
+                    "`conclave playground FILE` writes a page that contains the bases",
+                    "this page cannot read the files that `extends` names");
+    return false;
+}
+
 struct playground *playground_open(const struct playground_ask *ask)
 {
     struct playground *p = memory_array(1, sizeof *p);
     p->events_max = ask->events_max;
     p->document = document_open(&ask->source, &p->wrong);
-    if (p->document != NULL)
+    if (p->document != NULL && stands_alone(p->document, &p->wrong))
         p->scenario = document_scenario(p->document, ask->variant, ask->override,
                                         ask->override_count, ask->seed, &p->wrong);
     if (p->scenario == NULL || simulate(p, ask->seed != NULL ? *ask->seed : p->scenario->seed))

@@ -5,7 +5,9 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/memory.h"
+#include "sim/assert.h"
 #include "sim/cluster/membership.h"
+#include "sim/cluster/needs.h"
 #include "sim/scenario.h"
 
 #define KEEP(s, what, ...) ARRAY_APPEND(NULL, (s)->what##s, (s)->what##_count, __VA_ARGS__)
@@ -23,12 +25,19 @@ static enum scene_obstacle obstacle_of(const struct world *w, node_id leader)
         return SCENE_USABLE;
     if (!world_is_healthy(w, leader))
         return SCENE_UNHEALTHY;
-    const enum leader_need need = s->algorithm->needs == NULL
-                                      ? NEEDS_MAJORITY
-                                      : s->algorithm->needs(s->config, s->nodes).what;
-    return need == NEEDS_MAJORITY ? SCENE_NO_MAJORITY
-           : need == NEEDS_STORE  ? SCENE_NO_STORE
-                                  : SCENE_NO_QUORUM;
+    switch (needs_of(s).what) {
+    case NEEDS_MAJORITY:
+        return SCENE_NO_MAJORITY;
+    case NEEDS_COUNT:
+    case NEEDS_WEIGHT:
+    case NEEDS_GROUPS:
+        return SCENE_NO_QUORUM;
+    case NEEDS_STORE:
+        return SCENE_NO_STORE;
+    case NEEDS_NOBODY:
+        return SCENE_PARTITIONED;
+    }
+    sim_unreachable();
 }
 
 /* The timer that fires next is what a follower waits for. */

@@ -34,7 +34,8 @@ enum scene_obstacle {
     SCENE_UNHEALTHY,
     SCENE_WARM_UP, /* see enum work_state */
     SCENE_HANG,
-    SCENE_WIND_DOWN
+    SCENE_WIND_DOWN,
+    SCENE_PARTITIONED /* from most members, although the algorithm needs no quorum */
 };
 
 #define SCENE_NO_TIMER 255u

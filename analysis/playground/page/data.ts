@@ -1,5 +1,6 @@
 // What the file contains besides the program: the scenario, the engine, and all shipped scenarios.
-import type { Ask } from "./engine";
+import {counterfactualChanges} from "./edit";
+import type {Ask, Question} from "./engine";
 
 export interface PageData {
   name: string; // of the scenario, for the title and for commands
@@ -15,6 +16,11 @@ export interface PageData {
 
 export function askOf({ name, text, variant, changes, seed, files }: PageData): Ask {
   return { name, text, variant, changes, seed, files };
+}
+
+export function questionOf(data: PageData): Question
+{
+    return {ask : askOf(data), counterfactual : counterfactualChanges(data.twin)};
 }
 
 export function textOf(id: string): string {

@@ -127,15 +127,21 @@ export class Editor {
     this.view.setState(EditorState.create({ doc: text, extensions: this.extensions }));
   }
 
-  // Adds lines, marks them, and scrolls to them.
-  add(change: TextChange): void {
-    const from = change.from + (/^\s*\n/.exec(change.insert)?.[0].length ?? 0);
-    const to = change.from + change.insert.trimEnd().length;
-    this.view.dispatch({
-      changes: change,
-      effects: [flash.of({ from: Math.min(from, to), to }), EditorView.scrollIntoView(to, { y: "center" })],
-      annotations: isolateHistory.of("full"),
-    });
+  // Adds lines, marks them, and scrolls to them. `others` are further changes of the same step.
+  add(change: TextChange, others: TextChange[]): void
+  {
+      const changes = this.view.state.changes([ change, ...others ]);
+      const begin = changes.mapPos(change.from, -1);
+      const from = begin + (/^\s*\n/.exec(change.insert)?.[0].length ?? 0);
+      const to = begin + change.insert.trimEnd().length;
+      this.view.dispatch({
+          changes,
+          effects : [
+              flash.of({from : Math.min(from, to), to}),
+              EditorView.scrollIntoView(to, {y : "center"})
+          ],
+          annotations : isolateHistory.of("full"),
+      });
   }
 
   change(changes: TextChange[]): void {

@@ -42,6 +42,7 @@ export interface RunResult {
   algorithm: string;
   seed: string; // a number would round large seeds
   outcome: string;
+  duration_ns: number; // until the run ended, for whatever reason
   events: number;
   messages: number;
   faults: Fault[];
@@ -76,6 +77,9 @@ export interface Told {
   run: RunResult;
 }
 
+export const hasServices = ({nodes, members}: Told): boolean => nodes.length > members;
+export const IGNORE_STORE = "ignore_store"; // a key of the scenario
+
 export interface Ask {
   name: string;
   text: string;
@@ -83,6 +87,12 @@ export interface Ask {
   changes: [string, string][];
   seed: string; // "": the scenario's own seed
   files: [string, string][];
+}
+
+// A run, and the further changes of its counterfactual run, if it has one.
+export interface Question {
+    ask: Ask;
+    counterfactual: [ string, string ][];
 }
 
 // The rows that scene.h declares.
@@ -143,18 +153,22 @@ interface Exports extends WebAssembly.Exports {
 
 // Each kind of rows, and the size of a row in bytes.
 const ROWS = [["time", 8], ["flight", 32], ["vote", 24], ["write", 16], ["state", 56], ["link", 24]] as const;
-const EVENTS_MAX = 5_000_000; // an endless storm ends here
+export const EVENTS_MAX = 5_000_000; // an endless storm ends here
 
 // What a simulation holds in the engine's memory.
 interface Held {
-  runs: number[]; // the run, and its counterfactual run
-  words: number[]; // texts that the runs point into
+    question: string; // as JSON
+    runs: number[];   // the run, and its counterfactual run
+    words: number[];  // texts that the runs point into
 }
 
 export class Engine {
-  private shown: Held = { runs: [], words: [] }; // of the last scenario without an error
+    private shown: Held
+        = {question : "", runs: [], words: []}; // of the last scenario without an error
 
-  private constructor(private readonly wasm: Exports, private readonly system: System) {}
+    private constructor(private readonly wasm: Exports, private readonly system: System)
+    {
+    }
 
   static async start(module: WebAssembly.Module): Promise<Engine> {
     const system = new System(new Map());
@@ -206,26 +220,34 @@ export class Engine {
     for (const word of words) this.wasm.memory_free(word);
   }
 
-  get hasRun(): boolean {
-    return this.shown.runs.length > 0;
+  holds(question: Question): boolean
+  {
+      return this.shown.question === JSON.stringify(question);
   }
 
-  // Runs a scenario, and its counterfactual run with these changes, if there are any. Keeps the runs for the other functions;
+  // Runs a scenario, and its counterfactual run if it has one. Keeps the runs for the other functions;
   // but if the scenario has an error, the earlier runs stay. After an exception, the engine takes no more calls.
-  simulate(ask: Ask, counterfactualChanges: [string, string][]): Both {
-    this.system.files = new Map(ask.files) satisfies Files;
-    const held: Held = { runs: [], words: [] };
-    const main = this.open(ask, held);
-    if (main.told === undefined) {
-      this.release(held);
-      return { main, counterfactual: undefined, pairs: [] };
-    }
-    this.release(this.shown);
-    this.shown = held;
-    const counterfactual = counterfactualChanges.length === 0 ? undefined : this.open({ ...ask, changes: [...ask.changes, ...counterfactualChanges] }, held);
-    if (counterfactual?.told === undefined) return { main, counterfactual, pairs: [] };
-    const pairs = this.taken(this.wasm.run_compare(held.runs[0] ?? 0, held.runs[1] ?? 0));
-    return { main, counterfactual, pairs: JSON.parse(pairs ?? "[]") as Pair[] };
+  simulate(question: Question): Both
+  {
+      const {ask} = question;
+      this.system.files = new Map(ask.files) satisfies Files;
+      const held: Held = {question : JSON.stringify(question), runs : [], words : []};
+      const main = this.open(ask, held);
+      if (main.told === undefined) {
+          this.release(held);
+          return {main, counterfactual : undefined, pairs : []};
+      }
+      this.release(this.shown);
+      this.shown = held;
+      // As in a sweep, an algorithm without a store ignores the faults of the store.
+      const forStore: Ask["changes"] = hasServices(main.told) ? [ [ IGNORE_STORE, "true" ] ] : [];
+      const changes = [...ask.changes, ...forStore, ...question.counterfactual ];
+      const counterfactual
+          = question.counterfactual.length === 0 ? undefined : this.open({...ask, changes}, held);
+      if (counterfactual?.told === undefined)
+          return {main, counterfactual, pairs : []};
+      const pairs = this.taken(this.wasm.run_compare(held.runs[0] ?? 0, held.runs[1] ?? 0));
+      return {main, counterfactual, pairs : JSON.parse(pairs ?? "[]") as Pair[]};
   }
 
   explain(election: number, inCounterfactual: boolean): Causes | undefined {

@@ -1,87 +1,11 @@
 // Changes the faults in the scenario's text. Everything else in the text stays as it is, comments included.
-import { yamlLanguage } from "@codemirror/lang-yaml";
-import { instant, type TextChange } from "./edit";
-import type { Ask, Fault } from "./engine";
-import type { Scene } from "./scene";
-
-type Node = ReturnType<typeof yamlLanguage.parser.parse>["topNode"];
+import {instant, type TextChange} from "./edit";
+import type {Ask, Fault} from "./engine";
+import type {Scene} from "./scene";
+import {applied, insertion, Tree} from "./tree";
 
 const OF_FAULTS = /^(add_)?faults(\.|$)/; // the keys that change the list of faults
 const UNITS: Record<string, number> = { ns: 1, us: 1e3, ms: 1e6, s: 1e9, m: 60e9, h: 3600e9, d: 86400e9 };
-
-// The syntax tree of a YAML text.
-class Tree {
-  readonly root: Node | undefined;
-
-  constructor(readonly text: string) {
-    this.root = this.inside(yamlLanguage.parser.parse(text).topNode.getChild("Document") ?? undefined);
-  }
-
-  // The value of a document, a pair or an item.
-  inside(node: Node | undefined): Node | undefined {
-    for (let part = node?.firstChild ?? null; part !== null; part = part.nextSibling) {
-      if (part.name === "Anchored") return this.inside(part);
-      if (/Mapping|Sequence|Literal|Alias/.test(part.name)) return part;
-    }
-    return undefined;
-  }
-
-  // The end without trailing comments and blanks.
-  end(node: Node): number {
-    let last = node.lastChild;
-    while (last?.name === "Comment") last = last.prevSibling;
-    return last === null ? node.from + this.text.slice(node.from, node.to).trimEnd().length : this.end(last);
-  }
-
-  source(node: Node | undefined): string {
-    return node === undefined ? "" : this.text.slice(node.from, this.end(node));
-  }
-  word(node: Node | undefined): string {
-    return this.source(node).replace(/^(["'])(.*)\1$/, "$2");
-  }
-  key(pair: Node): string {
-    return this.word(pair.getChild("Key") ?? undefined);
-  }
-  pair(map: Node | undefined, key: string): Node | undefined {
-    return map?.getChildren("Pair").find((one) => this.key(one) === key);
-  }
-  value(map: Node | undefined, key: string): Node | undefined {
-    return this.inside(this.pair(map, key));
-  }
-  items(list: Node | undefined): Node[] {
-    return list?.getChildren("Item") ?? [];
-  }
-  // As many blanks as the node has letters before it in its line.
-  indent(node: Node): string {
-    return " ".repeat(node.from - this.text.slice(0, node.from).lastIndexOf("\n") - 1);
-  }
-
-  // The mappings that can set the run's faults: the scenario, and then the `set` of its variant.
-  layers(variant: string): Node[] {
-    const chosen = this.items(this.value(this.root, "variants")).map((item) => this.inside(item))
-      .find((one) => variant !== "" && this.word(this.value(one, "name")) === variant);
-    return [this.root, this.value(chosen, "set")].filter((map) => map !== undefined);
-  }
-
-  // The pairs whose lists make up the run's faults, in their order.
-  faultLists(variant: string): Node[] {
-    let lists: Node[] = [];
-    for (const map of this.layers(variant)) {
-      const [all, added] = [this.pair(map, "faults"), this.pair(map, "add_faults")];
-      if (all !== undefined) lists = [all];
-      if (added !== undefined) lists.push(added);
-    }
-    return lists;
-  }
-
-  // A list as the value of a pair, in the style of the pair's mapping.
-  listFor(pair: Node, entries: string[]): string {
-    if (entries.length === 0 || pair.parent?.name === "FlowMapping") return ` [${entries.join(", ")}]`;
-    return entries.map((entry) => `\n${this.indent(pair)}  - ${entry}`).join("");
-  }
-}
-
-const insertion = (at: number, insert: string): TextChange => ({ from: at, to: at, insert });
 
 function newList(tree: Tree, key: string, entries: string[]): TextChange {
   const last = tree.root?.getChildren("Pair").at(-1);
@@ -101,8 +25,8 @@ export function addFaults(text: string, variant: string, entries: string[]): Tex
   if (list?.name === "Alias") throw new Error(`The faults are the alias \`${tree.source(list)}\`. Add the fault to its list in the text.`);
   if (list === undefined || last === undefined) return { from: pair.from, to: tree.end(pair), insert: `${tree.key(pair)}:${tree.listFor(pair, entries)}` };
   if (list.name === "FlowSequence") return insertion(tree.end(last), entries.map((entry) => `, ${entry}`).join(""));
-  const lineEnd = `${text}\n`.indexOf("\n", tree.end(last));
-  return insertion(lineEnd, entries.map((entry) => `\n${tree.indent(list)}- ${entry}`).join(""));
+  return insertion(tree.lineEnd(last),
+                   entries.map((entry) => `\n${tree.indent(list)}- ${entry}`).join(""));
 }
 
 // Makes these entries the run's only faults, in the last mapping that sets any.
@@ -110,8 +34,10 @@ function replaceFaults(tree: Tree, variant: string, entries: string[]): TextChan
   const pairs = tree.layers(variant).map((map) => map.getChildren("Pair").filter((pair) => OF_FAULTS.test(tree.key(pair))));
   const [first, ...others] = pairs.filter((some) => some.length > 0).at(-1) ?? [];
   if (first === undefined) return [newList(tree, "faults", entries)];
-  const removal = (pair: Node): TextChange => ({ from: pair.from, to: pair.nextSibling?.name === "," ? pair.nextSibling.to : tree.end(pair), insert: "" });
-  return [{ from: first.from, to: tree.end(first), insert: `faults:${tree.listFor(first, entries)}` }, ...others.map(removal)];
+  return [
+      {from : first.from, to : tree.end(first), insert : `faults:${tree.listFor(first, entries)}`},
+      ...others.map((pair) => tree.removal(pair))
+  ];
 }
 
 // Moves the lists of `--set faults=…` and `--set add_faults=…` into the text, where the visitor can see and change them.
@@ -127,7 +53,7 @@ export function withFaultsInText({ text, variant, changes }: Ask): Pick<Ask, "te
     const entries = given.items(given.root).map((item) => given.source(item));
     if (key === "faults") kept = kept.filter(([earlier]) => !OF_FAULTS.test(earlier));
     const edits = key === "faults" ? replaceFaults(tree, variant, entries) : [addFaults(text, variant, entries)];
-    for (const { from, to, insert } of edits.reverse()) text = text.slice(0, from) + insert + text.slice(to);
+    text = applied(text, edits);
   }
   return { text, changes: kept };
 }

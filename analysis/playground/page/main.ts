@@ -1,28 +1,39 @@
 // Connects the parts of the page. The text of the scenario is the only truth: each action changes the
 // text, and each change of the text runs the scenario again from the start.
-import { counterfactualIdeas } from "./actions";
-import { Client } from "./client";
-import { connectKeys, connectTabs, get } from "./controls";
-import { askOf, loadData, loadScenarios, textOf, type PageData } from "./data";
-import { Drafts } from "./drafts";
-import { instant, counterfactualChanges, counterfactualError, counterfactualName } from "./edit";
-import { Editor, inWords } from "./editor";
-import type { Answer, Ask, Both, Pair, Span } from "./engine";
-import { addFaults, endLinkFaults, removeFaults, withOneRun } from "./faults";
-import { hintFor, restingTime } from "./hint";
-import { Lessons } from "./lessons";
-import { Menu } from "./menu";
-import { Messages, EventList, Why, seconds, showFigures, withCode } from "./panels";
-import { picture, vectorPicture, type View } from "./picture";
-import { Player } from "./player";
-import { Scene } from "./scene";
-import { cluster, remarks, situation, voting } from "./sentences";
-import { command, copy, pack, save, unpackLink } from "./share";
-import { Stage, button } from "./stage";
-import { Switch } from "./switch";
-import { TimeBar } from "./timebar";
-import { ideaButtons, counterfactualList } from "./counterfactual";
-import type { Pen } from "./vector";
+import {counterfactualIdeas} from "./actions";
+import {Client} from "./client";
+import {connectKeys, connectTabs, get} from "./controls";
+import {counterfactualList, ideaButtons} from "./counterfactual";
+import {askOf, loadData, loadScenarios, type PageData, questionOf, textOf} from "./data";
+import {Drafts} from "./drafts";
+import {counterfactualError, counterfactualName, instant, runLabel} from "./edit";
+import {Editor, inWords} from "./editor";
+import {
+    type Answer,
+    type Ask,
+    type Both,
+    hasServices,
+    IGNORE_STORE,
+    type Pair,
+    type Span
+} from "./engine";
+import {addFaults, endLinkFaults, removeFaults} from "./faults";
+import {hintFor, restingTime} from "./hint";
+import {Lessons} from "./lessons";
+import {limits} from "./limits";
+import {Menu} from "./menu";
+import {EventList, Messages, seconds, showFigures, Why, withCode} from "./panels";
+import {picture, vectorPicture, type View} from "./picture";
+import {Player} from "./player";
+import {Scene} from "./scene";
+import {cluster, remarks, situation, voting} from "./sentences";
+import {setValue} from "./settings";
+import {copyCommand, copyLink, save, unpackLink} from "./share";
+import {button, Stage} from "./stage";
+import {overrideList, Switch} from "./switch";
+import {TimeBar} from "./timebar";
+import {Tree} from "./tree";
+import type {Pen} from "./vector";
 
 declare const WORKER: string; // the worker's program, put in by the build
 
@@ -38,8 +49,9 @@ class Page {
   private sceneName = ""; // `runName` when the scene was made
   private pairs: Pair[] = []; // the elections of both
   private scenarios = new Map<string, string>();
-  private running = false;
-  private changed = false;
+  private sceneLabel = ""; // its caption beside a counterfactual run
+  private wanted = 0;      // counts the changes; only the run of the last one is shown
+  private isBusy = false;  // that run is not there yet
   private isFresh = false; // the next run is the first one of its scenario
   private opened = ""; // the text before the visitor's edits
   private injected: string | undefined; // the text with a new fault, until its run is shown
@@ -62,7 +74,9 @@ class Page {
   private readonly sizes = new Switch(get("set-nodes", HTMLSelectElement), "cluster.nodes", (changes) => this.override(changes));
   private readonly still = window.matchMedia("(prefers-reduced-motion: reduce)");
   private readonly player = new Player(() => this.scene, (time, speed) => this.draw(time, speed));
-  private readonly menu = new Menu(get("menu", HTMLDialogElement), (entries) => this.act(entries), (scene, ways) => this.restorer(scene, ways));
+  private readonly menu = new Menu(get("menu", HTMLDialogElement),
+                                   (entries, isOfService) => this.act(entries, isOfService),
+                                   (scene, ways) => this.restorer(scene, ways));
   private readonly stage = new Stage((node, peer) => this.pick(this.scene, node, peer), () => this.player.ask());
   private readonly counterfactualStage = new Stage((node, peer) => this.pick(this.counterfactual, node, peer), () => this.player.ask());
   private readonly timeBar = new TimeBar(get("time", HTMLInputElement), get("marks", HTMLElement), (time) => this.go(time));
@@ -123,7 +137,8 @@ class Page {
     this.sizes.show(this.data.changes);
     const overrides = get("overrides", HTMLElement);
     overrides.hidden = this.data.changes.length === 0;
-    overrides.replaceChildren(withCode(`These settings override the text: ${this.data.changes.map(([key, value]) => `\`${key}=${value}\``).join(", ")}.`));
+    overrides.replaceChildren(
+        ...overrideList(this.data.changes, (changes) => this.override(changes)));
     const { all, present } = this.drafts;
     const drafts = get("drafts", HTMLOptGroupElement);
     drafts.hidden = all.length === 0;
@@ -208,29 +223,58 @@ class Page {
     return JSON.stringify([name, variant, changes, seed, twin]);
   }
 
-  // Runs the scenario again. Changes that come meanwhile are simulated together afterwards.
+  // Runs the scenario again. This cancels a run that is under way.
   private simulate(): void {
     if (this.drafts.present !== undefined || this.editor.text !== this.opened) {
       this.drafts.keep(this.edited);
       this.showChoices();
     }
-    this.changed = true;
-    if (!this.running) void this.runAll();
+    this.showBusy(true);
+    void this.run(++this.wanted);
   }
 
-  private async runAll(): Promise<void> {
-    this.running = true;
-    while (this.changed) {
+  // Meanwhile, the picture is that of another run. So it stands still, and offers no fault and no command.
+  private showBusy(isBusy: boolean): void
+  {
+      this.isBusy = this.player.isHeld = get("copy", HTMLButtonElement).disabled = isBusy;
+      get("busy", HTMLElement).hidden = !isBusy;
+      document.body.classList.toggle("busy", isBusy);
+      this.player.ask();
+  }
+
+  private async run(number: number): Promise<void>
+  {
       await Promise.resolve(); // all changes of this moment count as one
-      this.changed = false;
-      const { ask, runName } = this;
+      if (number !== this.wanted)
+          return;
+      const question = questionOf(this.edited);
       try {
-        if (this.show(ask, await this.client.simulate(ask, counterfactualChanges(this.data.twin)))) this.sceneName = runName;
+          const both = await this.client.simulate(question);
+          if (number === this.wanted && !this.takeBackFault(question.ask, both)
+              && this.show(question.ask, both)) {
+              this.sceneName = this.runName;
+              this.client.shown = question;
+          }
       } catch (error) {
-        this.fail(error instanceof Error ? error.message : String(error));
+          if (number === this.wanted)
+              this.fail(error instanceof Error ? error.message : String(error));
       }
-    }
-    this.running = false;
+      if (number === this.wanted)
+          this.showBusy(false);
+  }
+
+  // A click never leaves an error behind, not even in the counterfactual run. True: it has undone one.
+  private takeBackFault(ask: Ask, {main, counterfactual}: Both): boolean
+  {
+      const isCompared = this.counterfactual !== undefined;
+      const [error] = [...main.errors, ...(isCompared ? counterfactual?.errors ?? [] : []) ];
+      if (ask.text !== this.injected || error === undefined)
+          return false;
+      this.injected = undefined;
+      this.editor.undo();
+      this.notify(withCode(`The fault was not added${
+          isCompared ? ", because it must suit both runs" : ""}: ${inWords(error)}.`));
+      return true;
   }
 
   // While the visitor types, the last valid run stays. Under another name it would be a wrong result.
@@ -281,6 +325,7 @@ class Page {
     const isIgnored = ask.text === this.injected && before?.trace_hash === told.run.trace_hash && before.faults.length === told.run.faults.length;
     this.injected = undefined;
     this.scene = scene;
+    this.sceneLabel = runLabel(ask.variant, ask.changes);
     document.body.dataset["traceHash"] = told.run.trace_hash;
     document.title = `${told.title} – Conclave`;
     get("title", HTMLElement).textContent = told.title;
@@ -289,7 +334,10 @@ class Page {
     for (const place of document.querySelectorAll<HTMLElement>("[data-word]"))
       place.textContent = place.dataset["word"] === "leader" ? told.words.leader : told.words.follower;
     this.showVariants(told.variants);
-    this.say(isIgnored ? "The new fault is not in this run: the run ends before it, or `draw` or a setting replaces the list of faults." : this.limits(scene));
+    this.say(
+        isIgnored
+            ? "The new fault is not in this run: the run ends before it, or `draw` or a setting replaces the list of faults."
+            : limits(told, counterfactual?.told));
     this.stage.show(scene);
     this.showCounterfactual(counterfactual);
     this.timeBar.show(scene);
@@ -322,14 +370,6 @@ class Page {
     if (isDue("figures")) showFigures(get("figures", HTMLElement), scene);
   }
 
-  private limits(scene: Scene): string {
-    const { told } = scene;
-    if (told.run.outcome === "event_limit")
-      return `The run stopped after ${told.run.events.toLocaleString("en")} events, at ${seconds(told.complete_until_ns)}. \`conclave run\` has no such limit.`;
-    if (told.complete_until_ns < told.end_ns) return `The animation ends at ${seconds(told.complete_until_ns)}. The metrics are those of the whole run.`;
-    return "";
-  }
-
   private say(problem: string): void {
     this.problem.replaceChildren(withCode(problem));
     this.problem.hidden = problem === "";
@@ -347,7 +387,7 @@ class Page {
     const { scene } = this;
     if (scene === undefined) return;
     // A caption of another height arranges its stage anew, which clears the canvas. So the captions come first.
-    this.stage.caption(this.counterfactual === undefined ? "" : "as written", scene, time);
+    this.stage.caption(this.counterfactual === undefined ? "" : this.sceneLabel, scene, time);
     if (this.counterfactual !== undefined) this.counterfactualStage.caption(counterfactualName(this.data.twin), this.counterfactual, time);
     const ballot = this.stage.draw(time, speed, this.still.matches);
     this.votes.textContent = voting(scene, ballot);
@@ -398,13 +438,20 @@ class Page {
 
   // Opens the menu of the cluster, of a server, or of a link. The time stands still meanwhile.
   private pick(scene: Scene | undefined, node?: number, peer?: number): void {
-    if (scene === undefined) return;
-    this.player.pause();
-    const last = scene.told.end_ns - scene.told.settle_ns;
-    if (this.player.time >= last) this.menu.refuse(`No fault can begin after ${seconds(last)}, because then the run ends or the cluster recovers. Go back in time first.`);
-    else if (node === undefined) this.menu.forCluster(scene);
-    else if (peer === undefined) this.menu.forServer(scene, node, this.player.time);
-    else this.menu.forLink(scene, node, peer);
+      if (scene === undefined || this.isBusy)
+          return;
+      this.player.pause();
+      const last = scene.told.end_ns - scene.told.settle_ns;
+      if (this.player.time >= last)
+          this.menu.refuse(`No fault can begin after ${
+              seconds(
+                  last)}, because then the run ends or the cluster recovers. Go back in time first.`);
+      else if (node === undefined)
+          this.menu.forCluster(scene);
+      else if (peer === undefined)
+          this.menu.forServer(scene, node, this.player.time);
+      else
+          this.menu.forLink(scene, node, peer);
   }
 
   private askForCounterfactual(): void {
@@ -421,17 +468,25 @@ class Page {
     this.simulate();
   }
 
-  private act(entries: string[]): void {
-    const at = instant(this.player.time, this.player.pace < 0.02);
-    try {
-      this.editor.add(addFaults(this.editor.text, this.data.variant, entries.map((entry) => `{at: ${at}, ${entry}}`)));
-      this.injected = this.editor.text;
-    } catch (error) {
-      this.say(error instanceof Error ? error.message : String(error));
-      return;
-    }
-    this.hint.hidden = true;
-    this.startPlaying();
+  private act(entries: string[], isOfService: boolean): void
+  {
+      const {text} = this.editor;
+      const lacksStore = isOfService && this.scene !== undefined
+                         && !hasServices(this.scene.told); // only the counterfactual run has one
+      const ignoring = lacksStore ? setValue(new Tree(text), [ IGNORE_STORE ], "true") : undefined;
+      const at = instant(this.player.time, this.player.pace < 0.02);
+      try {
+          this.editor.add(
+              addFaults(text, this.data.variant, entries.map((entry) => `{at: ${at}, ${entry}}`)),
+              ignoring === undefined ? [] : [ ignoring ]);
+          this.injected = this.editor.text;
+      } catch (error) {
+          this.say(error instanceof Error ? error.message : String(error));
+          return;
+      }
+      this.hint.hidden = true;
+      this.notify();
+      this.startPlaying();
   }
 
   private restorer(scene: Scene, ways: [string, string][]): (() => void) | undefined {
@@ -456,17 +511,6 @@ class Page {
     get("redo", HTMLButtonElement).disabled = !this.editor.canRedo;
   }
 
-  private async copyLink(): Promise<void> {
-    const link = `${location.href.replace(/#.*/, "")}#${await pack(this.edited)}`;
-    this.showCopied(link, await copy(link), "this link: it opens this page with your scenario");
-  }
-
-  private showCopied(text: string, done: boolean, what: string): void {
-    get("command", HTMLElement).textContent = text;
-    get("copied", HTMLElement).textContent = `${done ? "Copied" : "Copy"} ${what}.`;
-    get("taken", HTMLDialogElement).showModal();
-  }
-
   private async savePicture(isVector: boolean): Promise<void> {
     const { scene } = this;
     if (scene === undefined) return;
@@ -483,16 +527,11 @@ class Page {
     if (image !== null) save(`${name}.png`, "image/png", image);
   }
 
-  private async copyCommand(): Promise<void> {
-    // After an error, the picture shows another run.
-    const told = document.body.dataset["traceHash"] === undefined ? undefined : this.scene?.told;
-    const run = told?.run;
-    const ask = told === undefined ? this.ask : withOneRun(this.ask, told.variants);
-    const text = command(ask, this.data.seed === "" ? run?.seed ?? "" : this.data.seed, this.scenarios.get(this.data.name));
-    const files = ask.files.map(([path]) => path).join(", ");
-    this.showCopied(text, await copy(text), run === undefined
-      ? "this command. The page cannot run its scenario, so the command does not repeat the run that you see"
-      : `this command: in a terminal, ${files === "" ? "" : `in the folder from which the scenario reads ${files}, `}it repeats exactly this run`);
+  private copyCommand(): void
+  {
+      // After an error, the picture shows another run.
+      const told = document.body.dataset["traceHash"] === undefined ? undefined : this.scene?.told;
+      void copyCommand(this.ask, told, this.scenarios.get(this.data.name));
   }
 
   // ---- Controls ------------------------------------------------------------------------------
@@ -519,9 +558,8 @@ class Page {
     this.on("counterfactual-show", () => settings.setCustomValidity(counterfactualError(settings.value)));
     settings.addEventListener("input", () => settings.setCustomValidity(""));
     get("counterfactual-form", HTMLFormElement).addEventListener("submit", (event) => this.useCounterfactual(event.submitter?.id === "counterfactual-remove" ? "" : settings.value));
-    this.on("copy", () => void this.copyCommand());
-    this.on("link", () => void this.copyLink());
-    get("link", HTMLButtonElement).hidden = !location.protocol.startsWith("http");
+    this.on("copy", () => this.copyCommand());
+    this.on("link", () => void copyLink(this.edited));
     this.on("picture", () => void this.savePicture(false));
     this.on("vector", () => void this.savePicture(true));
     this.on("show-licences", () => get("licences", HTMLDialogElement).showModal());
@@ -573,6 +611,7 @@ async function start(): Promise<void> {
 
 start().catch((error: unknown) => {
   const problem = get("problem", HTMLElement);
+  get("busy", HTMLElement).hidden = true;
   problem.hidden = false;
   problem.textContent = `This browser cannot run the simulator: ${error instanceof Error ? error.message : String(error)}`;
 });

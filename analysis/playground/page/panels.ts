@@ -158,7 +158,8 @@ function table(title: string, heads: string[], rows: string[][]): HTMLElement {
   for (const [index, cells] of [heads, ...rows.slice(0, ROWS_MAX)].entries())
     made.insertRow().append(...cells.map((words) => element(index === 0 ? "th" : "td", "", words)));
   const left = rows.length - ROWS_MAX;
-  box.append(element("summary", "", `${title}: ${rows.length}`), made, element("p", "", left > 0 ? `… and ${left} more` : ""));
+  box.append(element("summary", "", title), made,
+             element("p", "", left > 0 ? `… and ${left} more` : ""));
   return box;
 }
 
@@ -185,8 +186,16 @@ export function showFigures(host: HTMLElement, scene: Scene): void {
     return [seconds(begin), one.trigger, one.outcome, one.winner ?? "", ...term(String(one.term)), one.decided_ns === null ? "" : seconds(one.decided_ns - begin)];
   });
   const outages = run.outages.map((one) => [seconds(one.begin_ns), one.cause, seconds(one.end_ns - one.begin_ns)]);
-  host.replaceChildren(head, ...parts, table("Elections", ["begin", "trigger", "outcome", "winner", ...term(scene.told.words.term), "decided after"], elections),
-    table("Outages", ["begin", "cause", "length"], outages), element("h3", "", "Metrics"), metrics);
+  host.replaceChildren(
+      head, ...parts,
+      table("Each election, including the start and those without a winner",
+            [
+                "begin", "trigger", "outcome", "winner", ...term(scene.told.words.term),
+                "decided after"
+            ],
+            elections),
+      table("Each outage, including the start", [ "begin", "cause", "length" ], outages),
+      element("h3", "", "Metrics"), metrics);
 }
 
 // A space-time diagram around the present moment, or of the latest election.
@@ -205,7 +214,7 @@ export class Messages {
       this.width.append(new Option(words, String(length), false, length === 100));
     const label = element("label", "", "Time window: ");
     label.append(this.width);
-    this.cluster.append(new Option("as written"), new Option("counterfactual"));
+    this.cluster.append(new Option("original"), new Option("counterfactual"));
     this.clusterLabel.append(this.cluster);
     this.picture.alt = "Space-time diagram: a lane for each server, time from left to right, messages as slanted lines, losses as crosses";
     this.picture.hidden = this.clusterLabel.hidden = true;

@@ -9,6 +9,7 @@ const PART = 6; // seconds of real time for a part of a lesson
 export class Player {
   time = 0;
   playing = false;
+  isHeld = false; // the time stands still until the next run is there
   speed = 0; // simulated seconds per second; 0: automatic
   private present = 1; // the automatic speed changes gradually
   part: { from: number; to: number } | undefined; // plays at an even speed, and then pauses
@@ -39,17 +40,22 @@ export class Player {
     // The browser gives the time at which the frame began. This can be before play().
     const passed = Math.max(0, Math.min(0.1, (now - this.last) / 1000));
     this.last = now;
-    if (this.playing) {
-      const wanted = this.speed === 0 ? this.automatic(scene) : this.speed;
-      this.present = Math.max(SLOWEST, wanted < this.present ? wanted : Math.min(wanted, this.present * (1 + 4 * passed)));
-      const end = Math.min(scene.end, this.part?.to ?? Infinity, this.rest ?? Infinity);
-      this.time = Math.min(end, this.advance(scene, passed * this.pace * 1e9));
-      if (this.time >= end) this.playing = false;
+    const moves = this.playing && !this.isHeld;
+    if (moves) {
+        const wanted = this.speed === 0 ? this.automatic(scene) : this.speed;
+        this.present = Math.max(SLOWEST, wanted < this.present
+                                             ? wanted
+                                             : Math.min(wanted, this.present * (1 + 4 * passed)));
+        const end = Math.min(scene.end, this.part?.to ?? Infinity, this.rest ?? Infinity);
+        this.time = Math.min(end, this.advance(scene, passed * this.pace * 1e9));
+        if (this.time >= end)
+            this.playing = false;
     }
     if (this.part !== undefined && this.time >= this.part.to) this.part = undefined;
     if (this.rest !== undefined && this.time >= this.rest) this.rest = undefined;
     this.draw(this.time, this.pace);
-    if (this.playing) this.ask();
+    if (moves && this.playing)
+        this.ask();
   }
 
   // The automatic speed jumps over no moment, because the next part may be slower.

@@ -52,6 +52,8 @@ export function hindrance(scene: Scene, node: number, time: number): string | un
   switch (state.obstacle) {
     case Obstacle.noMajority:
     case Obstacle.noQuorum: return "has no quorum";
+    case Obstacle.partitioned:
+        return "is partitioned from most servers";
     case Obstacle.noStore: return `reaches no working ${words.service}`;
     case Obstacle.unhealthy: return "fails its health check";
     case Obstacle.warmUp:
@@ -71,8 +73,10 @@ function otherLeaders(scene: Scene, time: number): string[] {
     if (work !== undefined) return [`${name} ${work.remark}.`];
     const why = hindrance(scene, node, time);
     const { serves, running, paused, obstacle } = scene.stateOf(node, time);
-    const needsNoQuorum = obstacle === Obstacle.noQuorum && scene.splitAt(time).includes(node); // it commits without one
-    if (why !== undefined && !needsNoQuorum) return [`${name} still ${words.leads}, but ${why}.`];
+    const commitsAlone = [ Obstacle.noQuorum, Obstacle.partitioned ].includes(obstacle)
+                         && scene.splitAt(time).includes(node);
+    if (why !== undefined && !commitsAlone)
+        return [ `${name} still ${words.leads}, but ${why}.` ];
     if (serves && (paused || !running)) return [`${name}'s process is ${running ? "frozen" : "down"}, but clients still go to its machine.`];
     return serves && !named.includes(node) ? [`${name} ${words.leads} too.`] : [];
   }).slice(0, NAMES_MAX);

@@ -1,24 +1,49 @@
 // Runs the engine beside the page, so that the page never freezes.
-import { unpack } from "./data";
-import { Engine, type Ask, type Both, type Causes, type Schema } from "./engine";
+import {unpack} from "./data";
+import {type Both, type Causes, Engine, type Question, type Schema} from "./engine";
 
 export type Request =
   | { id: number; what: "start"; engine: string }
-  | { id: number; what: "simulate"; ask: Ask; counterfactual: [string, string][] }
-  | { id: number; what: "explain"; election: number; inCounterfactual: boolean }
-  | { id: number; what: "draw"; from: number; to: number; inCounterfactual: boolean }
-  | { id: number; what: "schema" };
-// The message with number 0 says that the worker has got its first message.
-export type Response = { id: number; result?: Both | Causes | Schema | string | undefined; failure?: string };
-
-let compiled: Promise<WebAssembly.Module> | undefined;
-let running: Engine | undefined; // undefined at first, and after a failure
-let shown: { ask: Ask; counterfactual: [string, string][] } | undefined; // the last simulation without an error
-
-function compile(packed: string): Promise<WebAssembly.Module> {
-  const file = new globalThis.Response(unpack(packed, "gzip"), { headers: { "Content-Type": "application/wasm" } });
-  return WebAssembly.compileStreaming(file);
+|
+{
+    id: number;
+    what: "simulate";
+    question: Question
 }
+|
+{
+    id: number;
+    what: "explain";
+    shown: Question|undefined;
+    election: number;
+    inCounterfactual: boolean
+}
+|
+{
+    id: number;
+    what: "draw";
+    shown: Question|undefined;
+    from: number;
+    to: number;
+    inCounterfactual: boolean
+}
+  | { id: number; what: "schema" };
+  // The first message says that the worker has got the request `start`.
+  export type Response = {
+      id: number;
+      result?: Both | Causes | Schema | string | undefined;
+      failure?: string
+  };
+
+  let compiled: Promise<WebAssembly.Module>|undefined;
+  let running: Engine|undefined; // undefined at first, and after a failure
+
+  function compile(packed: string): Promise<WebAssembly.Module>
+  {
+      const file = new globalThis.Response(unpack(packed, "gzip"),
+                                           {headers : {"Content-Type" : "application/wasm"}});
+      return WebAssembly.compileStreaming(file);
+  }
 
 async function answer(request: Request): Promise<Response["result"]> {
   if (request.what === "start") {
@@ -27,16 +52,14 @@ async function answer(request: Request): Promise<Response["result"]> {
   }
   if (compiled === undefined) throw new Error("the engine has not started");
   const engine = (running ??= await Engine.start(await compiled));
-  // A new engine repeats the runs that the page still shows.
-  if ("inCounterfactual" in request && !engine.hasRun && shown !== undefined) engine.simulate(shown.ask, shown.counterfactual);
+  // The engine can be new, or hold a run that the page has discarded.
+  if ("shown" in request && request.shown !== undefined && !engine.holds(request.shown))
+      engine.simulate(request.shown);
   switch (request.what) {
     case "start":
       return "";
-    case "simulate": {
-      const both = engine.simulate(request.ask, request.counterfactual);
-      if (both.main.told !== undefined) shown = request;
-      return both;
-    }
+    case "simulate":
+        return engine.simulate(request.question);
     case "explain":
       return engine.explain(request.election, request.inCounterfactual);
     case "draw":

@@ -14,8 +14,7 @@
 void read_extends(struct reader *r, const struct yaml *value, void *)
 {
     complain(r, value,
-             "write it at the top level of a file that the program `conclave` reads, because the C "
-             "library reads no bases; to compare "
+             "write it at the top level of a file that the program `conclave` reads; to compare "
              "bases, use --vary extends=A,B",
              "`extends` cannot read a base here");
 }

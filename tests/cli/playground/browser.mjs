@@ -80,8 +80,8 @@ export async function openAt(address, options = {}, first = undefined) {
 }
 
 /** Opens a page that runs nothing by itself. */
-export async function openReport(path) {
-  const page = await newPage({});
+export async function openReport(path, options = {}) {
+  const page = await newPage(options);
   await page.goto(`file://${path}`);
   page.errors = [];
   return page;
@@ -102,6 +102,45 @@ export async function changes(page, act) {
   await act();
   await page.waitForFunction((old) => ![undefined, old].includes(document.body.dataset.traceHash), before);
   return traceHash(page);
+}
+
+/** Waits for the run of the last change, and returns what "Copy as a command" gives. */
+export async function command(page) {
+  await page.locator("#copy:enabled").dispatchEvent("click");
+  const text = await page.locator("#taken[open] #command").textContent();
+  await page.keyboard.press("Escape");
+  return text;
+}
+
+/** Replaces the scenario's text, as one edit. */
+export async function rewrite(page, text) {
+  await page.getByRole("tab", { name: "Scenario" }).click();
+  await page.locator(".cm-content").click();
+  await page.keyboard.press("Control+a");
+  await page.keyboard.insertText(text);
+}
+
+/** The text in the editor, which must fit on the screen. */
+export async function shownText(page) {
+  await page.getByRole("tab", { name: "Scenario" }).click();
+  await drawn(page);
+  return (await page.locator(".cm-line").allTextContents()).join("\n");
+}
+
+/** Shows a counterfactual run with these settings, in a page that has none yet. */
+export async function compareWith(page, settings) {
+  await page.locator("#counterfactual").click();
+  await page.locator("#counterfactual-changes").fill(settings);
+  await page.getByRole("button", { name: "Show both runs" }).click();
+  await page.locator(".stage").nth(1).waitFor();
+}
+
+/** Presses a report's button, and returns the page that plays its run. */
+export async function openPlayer(report, button) {
+  const [page] = await Promise.all([report.waitForEvent("popup"), button.click()]);
+  page.setDefaultTimeout(PATIENCE);
+  await page.locator("body[data-trace-hash]").waitFor();
+  return page;
 }
 
 /** Moves the time slider to a share of the run. */

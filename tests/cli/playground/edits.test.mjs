@@ -1,18 +1,11 @@
 // What a visitor changes takes effect, is kept, or gets a message.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { MOTION, changes, close, hashOf, moveTo, open, openAt, openReport, scenario, shell, traceHash, write } from "./browser.mjs";
+import { MOTION, changes, close, command, hashOf, moveTo, open, openAt, openReport, scenario, shell, traceHash, write } from "./browser.mjs";
 
 const CLUSTER = "duration: 20s\nalgorithm: raft\ncluster: {nodes: 3}\n";
 const PHONE = { viewport: { width: 390, height: 700 } };
 const press = (page, name) => page.getByRole("button", { name }).click();
-
-async function command(page) {
-  await page.locator("#copy").dispatchEvent("click");
-  const text = await page.locator("#taken[open] #command").textContent();
-  await page.keyboard.press("Escape");
-  return text;
-}
 
 async function killLeader(page, share) {
   await moveTo(page, share);
@@ -110,11 +103,12 @@ test("the page's own scenario comes back after another one, and its stalls are r
   await close(page);
 });
 
-test("the page says that a link is incomplete", async () => {
+test("the page says that a link is incomplete, or that it names a file", async () => {
   const path = write(["quickstart"]);
   const first = await open(path);
-  await first.locator("#link").dispatchEvent("click");
+  await press(first, "Copy a link");
   const link = await first.locator("#command", { hasText: "#" }).textContent();
+  assert.match(await first.locator("#copied").textContent(), /only on this computer, because the page is a file/);
   for (const [address, isDamaged] of [[link, false], [link.slice(0, -20), true]]) {
     await first.goto("about:blank");
     const page = await openAt(address);

@@ -34,7 +34,7 @@ async function compare(name, text, variant = "") {
   const ask = { name, text, variant, changes: [], seed: "", files: [] };
   let answer;
   try {
-    answer = engine.simulate(ask, []).main;
+    answer = engine.simulate({ ask, counterfactual: [] }).main;
   } catch (error) {
     fail(what, error.message);
     engine = await Engine.start(module);

@@ -1,7 +1,8 @@
 // A lesson asks first, and its explanation agrees with the simulated state that the picture shows.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { changes, close, drawn, moveTo, open, write } from "./browser.mjs";
+import { changes, close, drawn, moveTo, open, scenario, write } from "./browser.mjs";
 
 const outage = (said) => Number(/after (\d+)\sms/.exec(said)[1]);
 
@@ -15,8 +16,10 @@ const claims = {
   "Why clusters have odd sizes": [["Neither", 0, 1, (now) => now.remarks.includes("no quorum")], ["Yes", 1, undefined, (now) => now.follower.length >= 2]],
   "A leader that stood still": [["No", 1, 1, (now) => now.remarks.includes("is frozen")], ["The old leader", 1, 0, (now) => now.follower.length === 4]],
   "Two leaders and a fencing token": [
-    ["Both", 1, 1, (now) => /accepts \d\d+ stale writes/.test(now.said) && now.rival.length === 2 && /^Writes accepted: \d\d by n4, \d\d by n5\.$/.test(now.remarks)],
-    ["Yes", 1, 1, (now) => now.said.includes("accepts 0 stale writes") && now.rival.length === 0 && /accepted: \d\d by n4\. Writes refused: \d\d by n5/.test(now.remarks)]],
+    ["Both", 1, 1, (now) => /accepts \d\d+ stale writes/.test(now.said) && now.rival.length === 2 && /^Writes accepted: \d\d by n4, \d\d by n5\.$/.test(now.remarks)
+      && now.roles.at(-1) === "leader"],
+    ["Yes", 1, 1, (now) => now.said.includes("accepts 0 stale writes") && now.rival.length === 0 && /accepted: \d\d by n4\. Writes refused: \d\d by n5/.test(now.remarks)
+      && now.remarks.startsWith("n5 still leads, but is partitioned from most servers.")]],
   "A lease and a slow clock": [
     ["No", 1, 1, (now) => now.remarks.match(/'s lease/g).length === 2 && /accepted: \d by n1, \d by n2/.test(now.remarks)],
     ["It gives up in time", 1, 0, (now) => now.remarks.match(/'s lease/g).length === 1]],
@@ -35,7 +38,7 @@ function look() {
   const texts = (selector) => [...document.querySelectorAll(selector)].map((one) => one.textContent);
   const roles = ["leader", "believer", "candidate", "follower", "down", "rival"].map((role) => [role, texts(`.server.${role} b`)]);
   const [stage, panel, effect] = ["#stage", "#lessons", ".effect"].map((selector) => document.querySelector(selector).getBoundingClientRect());
-  return { ...Object.fromEntries(roles), said: texts(".effect")[0], remarks: texts("#remarks")[0], situation: texts("#situation")[0],
+  return { ...Object.fromEntries(roles), roles: texts(".server .role"), said: texts(".effect")[0], remarks: texts("#remarks")[0], situation: texts("#situation")[0],
     term: Math.max(...texts(".server .term").map((words) => Number(words.replace(/\D/g, "")))),
     inView: stage.top >= 0 && stage.bottom <= panel.top && effect.top >= panel.top && effect.bottom <= innerHeight };
 }
@@ -75,5 +78,22 @@ test("each explanation agrees with the picture, which stays in view on a phone",
   assert.match(await page.locator(".effect").textContent(), /You guessed “Nothing”, but the answer is “About one election timeout”.*have to notice/);
   await changes(page, () => page.locator("#dice").dispatchEvent("click"));
   assert.match(await page.locator(".effect").textContent(), /^You have changed the run/);
+  await close(page);
+});
+
+test("the key of the latest writes names the colour that stale writes have", async () => {
+  const page = await open(write([scenario("duration: 10s\nalgorithm: bully\ncluster: {nodes: 5}\nworkload: {interval: 100ms, guard: none}\n"
+    + "faults: [{at: 3s, for: 4s, isolate: leader}]\n")]));
+  await moveTo(page, 0.5);
+  const [saved] = await Promise.all([page.waitForEvent("download"), page.locator("#vector").click()]);
+  const [, named] = /The latest writes; (\w+): by an old leader/.exec(readFileSync(await saved.path(), "utf8"));
+  // The row stands at the lower edge. Its cells are blue, or have the colour of the stale writes.
+  const hues = await page.locator(".stage canvas").first().evaluate((canvas) => {
+    const { data } = canvas.getContext("2d").getImageData(0, canvas.height - 42, canvas.width, 1);
+    const pixels = Array.from({ length: canvas.width }, (_, x) => data.slice(4 * x, 4 * x + 3));
+    return pixels.filter(([red, , blue]) => red > blue + 80).map(([red, green, blue]) => (60 * (green - blue)) / (red - Math.min(green, blue)));
+  });
+  assert.ok(hues.length > 100);
+  assert.deepEqual([...new Set(hues.map((degrees) => (degrees < 20 ? "red" : "amber")))], [named]);
   await close(page);
 });

@@ -1,13 +1,13 @@
-// The buttons of the pages that `report` and `review` write.
+// The buttons and the layout of the pages that `report` and `review` write.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { close, hashOf, openReport, scenario, shell, traceHash } from "./browser.mjs";
+import { close, hashOf, openPlayer, openReport, scenario, shell, traceHash } from "./browser.mjs";
 
 const work = process.env.WORK;
 
 async function play(report, button) {
-  const [page] = await Promise.all([report.waitForEvent("popup"), button.click()]);
-  await page.locator("body[data-trace-hash]").waitFor();
+  const page = await openPlayer(report, button);
   await page.locator("#clock").filter({ hasNotText: /^0\.00 s$/ }).waitFor();
   const played = { hash: await traceHash(page), seed: await page.locator("#seed").inputValue(), time: parseFloat(await page.locator("#clock").textContent()) };
   assert.ok(await page.locator("#variants").isHidden(), "a stored run offers no other variant");
@@ -57,14 +57,54 @@ test("a report with a grid and no choice plays the worst run of all", async () =
   await close(report);
 });
 
-test("a review names the members as their file does, and copies each alert as a whole rule file", async () => {
+test("a review names the members as their file does, and copies all alerts as one rule file", async () => {
   const peers = [1, 2, 3].map((i) => `infra${i}=http://10.0.1.${i}:2380`).join(",");
-  shell(`cd "$WORK"; printf 'name: infra1\\ninitial-cluster: ${peers}\\n' >etcd.conf.yml; conclave review etcd.conf.yml --quiet -o review.html`);
+  shell(`cd "$WORK"; printf 'name: infra1\\ninitial-cluster: ${peers}\\n' >etcd.conf.yml; conclave review etcd.conf.yml --quiet -o review.html --alerts rules.yml`);
   const review = await openReport(`${work}/review.html`);
   assert.equal(await review.getByText("n1 is infra1, n2 is infra2, n3 is infra3").count(), 1);
   await review.evaluate(() => { navigator.clipboard.writeText = async (text) => { window.copied = text; }; });
-  await review.getByRole("button", { name: "Copy this rule" }).first().click();
+  await review.getByRole("button", { name: "Copy all rules" }).click();
   await review.getByRole("button", { name: "Copied" }).waitFor();
-  assert.match(await review.evaluate(() => window.copied), /^groups:\n[^]* rules:\n +- alert: \w+NoLeader\n[^]*Fires when [^\n]*\n?$/);
+  const copied = await review.evaluate(() => window.copied);
+  assert.equal(copied.match(/^ +- alert: /gm).length, 4);
+  assert.ok(readFileSync(`${work}/rules.yml`, "utf8").includes(copied));
+  assert.equal((await review.locator("main").textContent()).match(/^groups:/gm).length, 1);
   await close(review);
+});
+
+// The smallest gap between the texts of two cells side by side, and whether each table shows all its columns.
+function measureTables() {
+  const box = (cell) => {
+    const range = document.createRange();
+    range.selectNodeContents(cell);
+    return range.getBoundingClientRect();
+  };
+  const cells = [...document.querySelectorAll("header td")];
+  return { gap: Math.min(...cells.map((cell) => box(cell).left - box(cell.previousElementSibling).right)),
+    isWhole: [...document.querySelectorAll("header .wide")].every((one) => one.scrollWidth <= one.clientWidth) };
+}
+
+test("a report's opening explains its terms and its signs, and its tables fit a phone", async () => {
+  const path = scenario("duration: 60s\ncluster: {nodes: 3}\nalgorithm: raft\nhiccups: [{pause: all, every: 'exponential(1m)', for: 'lognormal(300ms, 0.6)'}]\n"
+    + "faults: [{at: 30s, for: 20s, isolate: leader}]\n");
+  shell(`cd "$WORK"; conclave sweep '${path}' --vary algorithm=raft,bully --vary failure_timeout=1s,2s,4s,8s --seeds 1..3 --quiet --db rates.db
+    conclave report rates.db -o rates.html`);
+  for (const width of [360, 390, 1280]) {
+    const report = await openReport(`${work}/rates.html`, { viewport: { width, height: 800 } });
+    assert.match(await report.locator("header").innerText(), /A false failover replaces a leader[^]*Split brain means[^]*\/month/);
+    const [rates, downtimes] = await report.locator("header table").all();
+    assert.deepEqual([/[~!]/.test(await rates.textContent()), /[*~!]/.test(await downtimes.textContent())], [true, false]);
+    const tops = await Promise.all([rates, report.getByText("! split brain"), downtimes].map(async (part) => (await part.boundingBox()).y));
+    assert.deepEqual(tops, tops.toSorted((a, b) => a - b), "the key stands below the table that has the signs");
+    const { gap, isWhole } = await report.evaluate(measureTables);
+    assert.ok(gap >= 6 && isWhole, `at ${width} pixels: a gap of ${gap}; all columns: ${isWhole}`);
+    await close(report);
+  }
+});
+
+test("a report explains no term that its runs lack", async () => {
+  shell(`cd "$WORK"; conclave run '${scenario(CRASH)}' --quiet --db calm.db; conclave report calm.db -o calm.html`);
+  const report = await openReport(`${work}/calm.html`);
+  assert.doesNotMatch(await report.locator("header").innerText(), /A false failover|Split brain means/);
+  await close(report);
 });

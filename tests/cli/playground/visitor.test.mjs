@@ -238,10 +238,11 @@ test("the figures are those of `conclave run`", async () => {
   const page = await open(write(["quickstart"]));
   const run = JSON.parse(shell("conclave run quickstart --json"));
   await tab(page, "Metrics");
-  for (const [title, rows] of [["Elections", run.elections], ["Outages", run.outages]]) {
-    await page.getByText(`${title}: ${rows.length}`).click();
+  for (const [title, rows] of [["Each election, including the start", run.elections], ["Each outage, including the start", run.outages]]) {
+    await page.getByText(title).click();
     assert.equal(await page.locator("#figures details", { hasText: title }).locator("td:first-child").count(), rows.length);
   }
+  assert.doesNotMatch((await page.locator("#figures summary").allTextContents()).join(), /\d/, "only the metrics count elections and outages");
   await page.getByRole("row", { name: "5.000 s crash won n4 2 0.199 s" }).waitFor();
   assert.equal(await page.locator(".expectations li").count(), run.expectations.length);
   await page.getByRole("row", { name: "split_votes" }).waitFor();
