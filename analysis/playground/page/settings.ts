@@ -85,8 +85,8 @@ function moveSettings({ text, changes, ...rest }: PageData, staying: string[], s
 
 // Other forms of `given`, whose run is `told`. The first one has the most settings in its text.
 export function formsWithSettingsInText(given: PageData, told: Told, schema: Schema): PageData[] {
-  // The settings of a stored run include those of its variant.
-  const alone = given.isStored === true ? { ...given, text: without(given.text, ["variants"]), variant: "" } : given;
+  // The settings of a stored run include those of its variant, and the values that it has drawn.
+  const alone = given.isStored === true ? { ...given, text: without(given.text, ["variants", "draw"]), variant: "" } : given;
   const data = { ...alone, ...withFaultsInText(alone) };
   const systems = namesOf(schema, "system");
   const overriding = overridingKeys(new Tree(data.text));

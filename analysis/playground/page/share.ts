@@ -9,7 +9,7 @@ function quote(word: string): string {
 }
 
 // A shell command that repeats `run`, which is undefined after an error. If the text is that of `shipped`, its name is enough.
-function command(ask: Ask, run: Told["run"]|undefined, shipped: string|undefined): string
+export function command(ask: Ask, run: Told["run"]|undefined, shipped: string|undefined): string
 {
     const words = [ "conclave", "run", shipped === ask.text ? ask.name : "-" ];
     const seed = run?.seed ?? ask.seed;

@@ -48,9 +48,8 @@ async function compare(name, text, variant = "") {
     return [];
   }
   const { run } = told;
-  const limit = run.outcome === "event_limit" ? `--max-events ${run.events}` : "";
-  const copied = command(withOneRun(ask, told.variants), run.seed, undefined);
-  const { stdout, stderr } = spawnSync("bash", ["-c", `conclave() { "$0" "$@" ${limit}; }\n${copied}`, conclave], { encoding: "utf8" });
+  const copied = command(withOneRun(ask, told.variants), run, undefined);
+  const { stdout, stderr } = spawnSync("bash", ["-c", `conclave() { "$0" "$@"; }\n${copied}`, conclave], { encoding: "utf8" });
   const hash = /, hash ([0-9a-f]{16})/.exec(stdout)?.[1];
   if (hash !== run.trace_hash) fail(what, `the page has the hash ${run.trace_hash}, and the program ${hash ?? stderr}`);
   compared++;

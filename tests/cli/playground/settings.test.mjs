@@ -38,11 +38,11 @@ test("a report's player has the settings of its variant in the text, where an ed
   });
 });
 
-test("a report's player has only its own variant, also of a system, and says why it has no link", async () => {
+test("a report's player has only its own variant and draws, also of a system, and says why it has no link", async () => {
   const variants = "variants:\n  - {name: own, set: {raft.pre_vote: true}}\n  - name: etcd\n    set: {system: etcd, etcd: {election-timeout: 2000}}\n";
-  await playEach(`${variants}${CLUSTER}`, "", 2, async (page) => {
+  await playEach(`${variants}${CLUSTER}draw: {network.loss: [1%, 5%]}\n`, "", 2, async (page) => {
     const shown = await shownText(page);
-    assert.doesNotMatch(shown, /variants/);
+    assert.doesNotMatch(shown, /variants|draw/);
     assert.deepEqual([await listed(page), hashOfText(shown, "--seed 2")], [[], await traceHash(page)]);
     await page.getByRole("button", { name: "Copy a link" }).click();
     assert.match(await page.locator("#taken[open]").innerText(), /belongs to a report/);
