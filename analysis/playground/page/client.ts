@@ -103,7 +103,7 @@ export class Client
             = given.changes.length === 0 && given.isStored !== true ? undefined : await first;
         if (told === undefined)
             return given;
-        for (const form of formsWithSettingsInText(given, told, await this.schema())) {
+        for (const form of formsWithSettingsInText(given, await this.schema())) {
             if (JSON.stringify(questionOf(form)) === JSON.stringify(questionOf(given)))
                 break;
             const other = await this.begin(form);

@@ -2,7 +2,7 @@
 // can see and change them. Client.prepare() checks that the run stays the same.
 import type { PageData } from "./data";
 import type { TextChange } from "./edit";
-import type { Schema, Told } from "./engine";
+import type { Schema } from "./engine";
 import { withFaultsInText } from "./faults";
 import { Tree, applied, insertion, type Node } from "./tree";
 
@@ -83,8 +83,8 @@ function moveSettings({ text, changes, ...rest }: PageData, staying: string[], s
   return { ...rest, text, changes: kept };
 }
 
-// Other forms of `given`, whose run is `told`. The first one has the most settings in its text.
-export function formsWithSettingsInText(given: PageData, told: Told, schema: Schema): PageData[] {
+// Other forms of `given`. The first one has the most settings in its text.
+export function formsWithSettingsInText(given: PageData, schema: Schema): PageData[] {
   // The settings of a stored run include those of its variant, and the values that it has drawn.
   const alone = given.isStored === true ? { ...given, text: without(given.text, ["variants", "draw"]), variant: "" } : given;
   const data = { ...alone, ...withFaultsInText(alone) };
@@ -92,7 +92,6 @@ export function formsWithSettingsInText(given: PageData, told: Told, schema: Sch
   const overriding = overridingKeys(new Tree(data.text));
   const withSameDesign = moveSettings(data, [...overriding, ...DESIGN_KEYS], systems);
   if (overriding.length > 0) return [withSameDesign, data]; // they can need the sections of the present algorithm
-  const all = moveSettings(data, [], systems);
-  const unused = [...namesOf(schema, "algorithm"), ...systems].filter((name) => name !== told.run.algorithm && name !== told.system);
-  return [{ ...all, text: without(all.text, unused) }, withSameDesign, data];
+  // The engine refuses the first form if the text has a section of its earlier algorithm. A comparison may need that section.
+  return [moveSettings(data, [], systems), withSameDesign, data];
 }

@@ -29,10 +29,13 @@ test("a report's player has the settings of its variant in the text, where an ed
   await playEach(text, "--vary algorithm=raft,bully --vary failure_timeout=4s", 2, async (page) => {
     const shown = await shownText(page);
     assert.match(shown, /^failure_timeout: 4s$/m);
-    assert.equal(shown.includes("# as in etcd"), shown.includes("algorithm: raft"));
-    assert.deepEqual([await listed(page), hashOfText(shown, "--seed 2")], [[], await traceHash(page)]);
+    assert.match(shown, /# as in etcd/); // a comparison with Raft needs that section
+    const outside = await listed(page);
+    assert.deepEqual(outside, (await page.locator("#set-algorithm").inputValue()) === "bully" ? ["algorithm=bully"] : []);
+    const options = `--seed 2 ${outside.map((one) => `--set ${one}`).join(" ")}`;
+    assert.equal(hashOfText(shown, options), await traceHash(page));
     const edited = shown.replace("4s", "2s");
-    assert.equal(await changes(page, () => rewrite(page, edited)), hashOfText(edited, "--seed 2"));
+    assert.equal(await changes(page, () => rewrite(page, edited)), hashOfText(edited, options));
     const kraft = await changes(page, () => page.locator("#set-algorithm").selectOption("kraft"));
     assert.equal(hashOf(shell(await command(page))), kraft);
   });
@@ -54,7 +57,8 @@ test("the settings of --set move into the text, unless that would change the run
   for (const [text, settings, staying] of [
     [CLUSTER, ["cluster.nodes=5", "network.latency=uniform(1ms, 9ms)", "faults.0.at=5s"], []],
     [blocks, ["cluster.spares=1", "network.loss=5%", "faults.0.for=2s", "cluster.overrides.n1.raft.pre_vote=true"], []],
-    ["{duration: 20s, algorithm: raft, raft: {pre_vote: true}, cluster: {nodes: 3}}", ["algorithm=bully"], []],
+    ["{duration: 20s, algorithm: raft, raft: {pre_vote: true}, cluster: {nodes: 3}}", ["algorithm=bully"], ["algorithm=bully"]],
+    [CLUSTER, ["algorithm=bully"], []],
     [`${CLUSTER}raft: {pre_vote: true}\n`, ["raft={election_timeout: 1s..2s}"], []],
     [CLUSTER.replace("algorithm: raft", "system: kafka"), ["kafka.controller.quorum.fetch.timeout.ms=3000"], []],
     [`${CLUSTER}variants: [{name: lossy, set: {network.loss: 9%}}]\n`, ["network.loss=2%", "cluster.nodes=5"], ["network.loss=2%"]],
