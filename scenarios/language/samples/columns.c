@@ -12,10 +12,12 @@ constexpr uint32_t CANDIDATES_KEPT = 8;
 /* Two durations are in ascending order too often. */
 constexpr uint32_t RISES_MIN = 2;
 constexpr uint32_t RISES_PER_FALL_MIN = 3; /* in a column of timestamps */
-/* Timestamps have an epoch if the first one is this many times their span. */
+/* Timestamps have an epoch if the first one is at least this number, and this many times their
+ * span. Durations that end at a timeout have a small span, too. */
+constexpr double EPOCH_MIN = 1e9;
 constexpr double EPOCH_SPANS_MIN = 100;
 /* Timestamps are regular if at least so many intervals differ by at most this factor. */
-constexpr uint32_t REGULAR_RISES_MIN = 4;
+constexpr uint32_t REGULAR_RISES_MIN = 20;
 constexpr double REGULAR_STEP_RATIO_MAX = 2;
 
 static const char *const stalls[] = {"pause", "pauses", "stall", "stalls", "stw", NULL};
@@ -165,15 +167,17 @@ static bool has_only_text(const struct text_table *t, uint32_t column)
     return has_text;
 }
 
-/* `pause_name` only describes the pauses. With a unit in the name, text marks missing times. */
+/* `pause_name` only describes the pauses. Under a name of times, text marks missing ones. */
 static void drop_text_columns(const struct text_table *t, struct columns *c)
 {
     if (c->count > CANDIDATES_KEPT)
         return;
-    for (uint32_t i = c->count; c->count > 1 && i-- > 0;)
-        if (unit_in_name(column_name(t, c->candidates[i])) == NULL
+    for (uint32_t i = c->count; c->count > 1 && i-- > 0;) {
+        const struct slice name = column_name(t, c->candidates[i]);
+        if (unit_in_name(name) == NULL && !names_latency(name)
             && has_only_text(t, c->candidates[i]))
             drop_candidate(c, i);
+    }
 }
 
 static double value_of(struct decimal number)
@@ -217,11 +221,12 @@ static struct steps steps_of(const struct text_table *t, uint32_t column)
     return steps;
 }
 
-/* A clock counts from a distant epoch, or was read at regular intervals. Sorted durations do
- * neither. */
+/* A clock counts from a distant epoch, or was read at regular intervals. Many sorted
+ * durations do neither. */
 static bool is_like_clock(const struct steps *steps)
 {
-    const bool has_epoch = steps->first > EPOCH_SPANS_MIN * steps->largest * steps->rises;
+    const bool has_epoch = steps->first >= EPOCH_MIN
+                           && steps->first > EPOCH_SPANS_MIN * steps->largest * steps->rises;
     const bool is_regular = steps->rises >= REGULAR_RISES_MIN
                             && steps->largest <= REGULAR_STEP_RATIO_MAX * steps->smallest;
     return has_epoch || is_regular;

@@ -55,8 +55,6 @@ Test(sample_columns, timestamps_are_no_candidates_and_a_single_candidate_is_read
         {"pause_ms,timestamp_ms,start_s,created_at_ms\n20,7,7,7\n", "20000"},
         {"seq,time_ms,fsync_ms\n1,1767225600000,3\n2,1767225600007,1\n3,1767225609000,2\n",
          "1000 2000 3000"},
-        {"seq,time_ms,fsync_ms\n1,0,3\n2,103,1\n3,204,2\n4,306,5\n5,411,4\n",
-         "1000 2000 3000 4000 5000"},
     };
     EXPECT_SAMPLES(saved, NULL, false);
 }
@@ -96,6 +94,11 @@ Test(sample_columns, several_columns_that_can_have_the_times_are_named)
          SEVERAL "`time_ms` and `cpu_ms`" CHOOSE},
         {"pause,duration_ms\nPT0.1S,900\n", SEVERAL "`pause` and `duration_ms`" CHOOSE},
         {"pause,duration_ms\nnone,900\n5ms,800\n", SEVERAL "`pause` and `duration_ms`" CHOOSE},
+        {"op,time_ms,cpu_ms\na,12,1\nb,14,3\nc,17,2\nd,19,1\ne,22,2\n",
+         SEVERAL "`time_ms` and `cpu_ms`" CHOOSE},
+        {"op,time_ms,cpu_ms\na,5001,1\nb,5003,3\nc,5008,2\n",
+         SEVERAL "`time_ms` and `cpu_ms`" CHOOSE},
+        {"latency,dns_ms\ntimeout,1\ntimeout,2\n", SEVERAL "`latency` and `dns_ms`" CHOOSE},
         {"pause_ms,duration_ms\nNaN,900\n", SEVERAL "`pause_ms` and `duration_ms`" CHOOSE},
     };
     EXPECT_SAMPLES(saved, NULL, false);
