@@ -67,7 +67,7 @@ static enum metric_unit unit_of(const struct axis *axis)
     return axis->kind == VALUES_RATES ? UNIT_RATIO : UNIT_COUNT;
 }
 
-static const char *caption_of(const struct axis *axis, struct arena *arena)
+const char *axis_caption(const struct axis *axis, struct arena *arena)
 {
     return axis->caption != NULL ? arena_format(arena, "%s", axis->caption)
                                  : caption_key(arena, axis->key);
@@ -88,7 +88,7 @@ static void add_marks(const struct axis *axis, struct chart *chart, struct chart
         unit.name = caption_plain_unit(&chart->arena, axis->key);
     into->unit = unit_of(axis);
     into->factor = unit.factor;
-    into->label = caption_with_unit(&chart->arena, caption_of(axis, &chart->arena), unit);
+    into->label = caption_with_unit(&chart->arena, axis_caption(axis, &chart->arena), unit);
     for (unsigned i = 0; i < axis->count; i++) {
         /* A rate is a multiple of 2^-32, so its later digits are not the user's. */
         const struct phrase number
@@ -120,7 +120,7 @@ struct chart_axis axis_to_scale(const struct axis *axis, struct chart *chart, en
         return axis_evenly(axis, chart, false);
     const struct extent e = axis_extent(axis);
     struct chart_axis made = {.kind = MARKS_VALUES};
-    made.logarithmic = scale_choose_logarithmic(chart, &e, caption_of(axis, &chart->arena), wish);
+    made.logarithmic = scale_choose_logarithmic(chart, &e, axis_caption(axis, &chart->arena), wish);
     if (made.logarithmic) {
         const double room = fmax(pow(e.most / e.least_positive, 0.04), 1.01);
         made.from = e.least_positive / room;

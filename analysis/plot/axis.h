@@ -38,6 +38,8 @@ const char *varied_key(const struct plot_runs *runs, const char *wanted, unsigne
 /* Index of the run's value; axis->count if the run has none. */
 unsigned axis_find(const struct axis *axis, const struct plot_run *run);
 
+/* "Failure timeout", without a unit. */
+const char *axis_caption(const struct axis *axis, struct arena *arena);
 struct extent axis_extent(const struct axis *axis); /* of `at` */
 
 /* The axis for a chart, with the values at 1, 2, 3 … */

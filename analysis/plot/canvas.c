@@ -21,6 +21,7 @@
 #define SHRINK_STEP 0.97
 #define SHRINK_STEPS_MAX 150u
 #define SQUARE_STEPS_MAX 3u /* only to make a figure square; its letters keep 6.4 pt */
+static constexpr double SVG_DOT = 0.842; /* only this terminal scales its points with the font */
 
 static const struct {
     double per_point; /* of the medium's unit */
@@ -212,7 +213,7 @@ void canvas_write(const struct canvas *c, FILE *out)
         fprintf(out,
                 "set terminal svg size %.0f,%.0f font \"DejaVu Sans,sans-serif,%.2f\" linewidth "
                 "%.2f noenhanced background '#ffffff'\ndot = %.3f\n",
-                width, height, c->font, line, c->font / 19);
+                width, height, c->font, line, SVG_DOT);
         return;
     case MEDIUM_PNG:
         fprintf(out,

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "analysis/compare/answer/marks.h"
-#include "analysis/compare/answer/verdict.h"
 #include "analysis/store/read/metrics.h"
 #include "sim/observe/metric_traits.h"
 
@@ -100,20 +99,6 @@ const char *caveats_bound(struct chart *chart, bool at_least)
     if (at_least)
         chart_note(chart, "≥: a lower bound, because a run ended first.");
     return at_least ? "≥" : "";
-}
-
-void caveats_take_answer(struct chart *chart, const struct verdict *v)
-{
-    bool prefers_any = false;
-    for (uint32_t i = 0; v != NULL && !v->is_advice && i < v->count; i++) {
-        const struct standing *own = &v->outcome.standings[i];
-        prefers_any |= own->has_star || own->out == OUT_DESIGN;
-    }
-    if (!prefers_any || v->count < 2)
-        return;
-    chart->answer = arena_format(&chart->arena, "%s", v->sentence);
-    for (unsigned i = 0; i < v->detail_count; i++)
-        chart->answer = arena_format(&chart->arena, "%s %s", chart->answer, v->details[i]);
 }
 
 /* "`faults.0`" becomes "fault 1", as in the names of variants. */

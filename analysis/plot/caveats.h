@@ -42,10 +42,6 @@ const char *caveats_doubt(struct chart *chart, struct caveats caveats);
 /* Returns "≥" for a lower bound, or "". Explains the mark in the caption. */
 const char *caveats_bound(struct chart *chart, bool at_least);
 
-/* Keeps the answer of `compare` with all its warnings, if it prefers any variant. The command adds
- * it to the caption; a report has it already. */
-void caveats_take_answer(struct chart *chart, const struct verdict *verdict);
-
 /* What the runs did not test, and why, without advice and the last full stop; or "". */
 const char *caveats_reasons(struct chart *chart, const struct untested *untested);
 

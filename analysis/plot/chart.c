@@ -105,6 +105,7 @@ const char *chart_caption(struct chart *chart)
 
 void chart_omit_setup(struct chart *chart)
 {
+    chart->scenario = NULL;
     for (unsigned i = 0; i < CHART_SETUPS; i++)
         chart->setups[i] = NULL;
 }

@@ -45,6 +45,7 @@ struct chart_axis {
     enum metric_unit unit; /* of an axis with numbers, for the user's ranges and points */
     double factor;         /* from the base unit to places on the axis */
     bool has_units;        /* its numbers have the unit, and its label has none */
+    bool has_rates;        /* false failovers a day, whose numbers read "1/month" */
     bool shows_rest;       /* the place of a share is what it lacks to 100 % */
 };
 
@@ -122,12 +123,13 @@ struct chart {
     const char *missing; /* see missing_runs_read() */
     const char *title;   /* or NULL */
     const char *subject; /* the title if the scenario has none; or NULL */
+    const char *scenario; /* its title, which stands below the answer; or NULL */
     /* The line below the title is the first of these that fits; each can be NULL. */
     const char *setups[CHART_SETUPS];
     const char *omission; /* which variants the picture leaves out; or NULL */
     enum interval_kind interval;
     const char *experiment, *notes; /* the sentences of the caption; each can be NULL */
-    const char *answer;             /* see caveats_take_answer(); or NULL */
+    const char *answer;             /* see answer_quote(); or NULL */
     const char **cautions;          /* see chart_caution() */
     unsigned caution_count;
     const char *legend_heading; /* what the names of the variants leave out; or NULL */

@@ -134,6 +134,25 @@ static const char *choose_setup(const struct sheet *s, const struct chart *chart
     return setup;
 }
 
+/* The two texts share a line if they fit. Each can be NULL. Returns the height. */
+static double write_setup(const struct sheet *s, const char *scenario, const char *setup,
+                          double top)
+{
+    const struct type quiet = {.colour = COLOUR_QUIET};
+    struct arena arena = {};
+    if (scenario != NULL && setup != NULL) {
+        const char *both = arena_format(&arena, "%s · %s", scenario, setup);
+        if (sheet_text_width(s, both, quiet) <= s->width - 2 * SHEET_EDGE) {
+            scenario = both;
+            setup = NULL;
+        }
+    }
+    double height = write_evenly(s, scenario, quiet, top);
+    height += write_evenly(s, setup, quiet, top + height);
+    arena_free(&arena);
+    return height;
+}
+
 /* Returns the place at which the data can begin. */
 static double write_heading(const struct sheet *s, const struct chart *chart)
 {
@@ -142,7 +161,7 @@ static double write_heading(const struct sheet *s, const struct chart *chart)
     const double top = 1.5 * sheet_gap(s);
     double y = top + write_evenly(s, chart->title, title, top);
     y += has_title ? sheet_gap(s) / 2 : 0;
-    y += write_evenly(s, choose_setup(s, chart), (struct type){.colour = COLOUR_QUIET}, y);
+    y += write_setup(s, has_title ? chart->scenario : NULL, choose_setup(s, chart), y);
     return y > top ? y + 2.5 * sheet_gap(s) : sheet_gap(s) / 2;
 }
 

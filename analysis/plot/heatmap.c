@@ -2,11 +2,14 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/compare/answer/verdict.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/plot.h"
 #include "analysis/plot/points.h"
+#include "analysis/plot/rates.h"
 #include "analysis/plot/scale.h"
+#include "analysis/rate/words.h"
 
 #define WRITTEN_COLUMNS_MAX 8u /* with more columns or rows, a bar explains the colours instead */
 #define WRITTEN_ROWS_MAX 40u
@@ -27,6 +30,15 @@ static void write_csv(struct chart *chart, const struct points *p)
     }
 }
 
+/* The rates that the tables give only as a bound share the lightest shade. */
+static double shade_of(const struct points *p, size_t at)
+{
+    const double value = p->table.rows[at].estimate;
+    if (!p->has_rates)
+        return value;
+    return fmax(value, rate_display_floor(rates_unit(p->runs->verdict).per_day));
+}
+
 /* Writes the colour and the text of each cell. Returns the width of the widest text. */
 static double write_values(struct chart *chart, const struct points *p, const struct scale *shades,
                            bool turned)
@@ -39,8 +51,11 @@ static double write_values(struct chart *chart, const struct points *p, const st
         const bool led = !caveats_never_led(c), has_colour = cell->count > 0 && led;
         const char *bound = caveats_bound(chart, cell->at_least && led);
         const char *signs = caveats_doubt(chart, c), *hazard = caveats_hazard(chart, c);
-        const struct phrase number = caption_number(cell->estimate, shades->unit);
+        const struct phrase number = p->has_rates && has_colour
+                                         ? points_rate_text(p, i)
+                                         : caption_number(cell->estimate, shades->unit);
         const char *missing = caveats_rule_out(c, p->table.metric) ? "none" : "no value";
+        missing = p->has_rates ? RATES_NO_ESTIMATE : missing;
         const char *text = chart_words(
             chart, "%s%s%s", bound,
             has_colour ? number.text
@@ -50,7 +65,7 @@ static double write_values(struct chart *chart, const struct points *p, const st
         widest = fmax(widest, letters_width(text, strlen(text), false));
         chart_cell(chart, turned ? row : column);
         chart_cell(chart, turned ? column : row);
-        chart_cell(chart, has_colour ? scale_value(shades, cell->estimate) : NAN);
+        chart_cell(chart, has_colour ? scale_value(shades, shade_of(p, i)) : NAN);
         chart_cell_text(chart, text);
         chart_cell_text(chart, chart_words(chart, "%s%s", bound, signs));
         chart_cell_text(chart, hazard != NULL ? hazard : "");
@@ -68,8 +83,9 @@ static double write_values(struct chart *chart, const struct points *p, const st
 
 /* Differences of a few percent must not take the whole range of shades. */
 static void write_colours(struct chart *chart, const struct extent *e, const struct scale *shades,
-                          const struct metric_info *metric)
+                          const struct points *p)
 {
+    const struct metric_info *metric = p->table.metric;
     const bool logarithmic = shades->axis.logarithmic;
     double least = (logarithmic ? e->least_positive : e->least) * shades->unit.factor;
     double most = e->most * shades->unit.factor;
@@ -83,7 +99,8 @@ static void write_colours(struct chart *chart, const struct extent *e, const str
     chart_number(chart, "least", least);
     const struct chart_axis bar = {.from = least,
                                    .to = most > least * (1 + 1e-7) ? most : least + 1,
-                                   .logarithmic = logarithmic};
+                                   .logarithmic = logarithmic,
+                                   .has_rates = shades->axis.has_rates};
     struct ticks ticks;
     chart_number(chart, "most", bar.to);
     ticks_choose(&ticks, &bar, 9, true);
@@ -91,7 +108,7 @@ static void write_colours(struct chart *chart, const struct extent *e, const str
     ticks_write(chart->program, &ticks);
     fputc('\n', chart->program);
     if (logarithmic)
-        chart_note(chart, "%s: the colour scale is logarithmic.", caption_metric(metric).text);
+        chart_note(chart, "%s: the colour scale is logarithmic.", points_caption(p).text);
 }
 
 static bool write_chart(const struct points *p, const struct plot_request *request,
@@ -101,7 +118,7 @@ static bool write_chart(const struct points *p, const struct plot_request *reque
     const struct table *table = &p->table;
     for (const struct table_row *cell = table->rows; cell < table->rows + table->count; cell++)
         if (cell->count > 0 && !caveats_never_led(p->caveats[cell - table->rows]))
-            extent_add(&extent, cell->estimate, NAN, NAN);
+            extent_add(&extent, shade_of(p, (size_t) (cell - table->rows)), NAN, NAN);
     if (extent.count == 0)
         return chart_empty(chart, "no %srun has a value of %s",
                            p->runs->untested.ended_early > 0 ? "complete " : "",
@@ -113,16 +130,19 @@ static bool write_chart(const struct points *p, const struct plot_request *reque
     const struct axis *upright = turned ? p->x : p->y;
     const bool written = across->count <= WRITTEN_COLUMNS_MAX && upright->count <= WRITTEN_ROWS_MAX;
     chart_note(chart, "Darker is worse.");
-    points_note_runs(chart, table, "cell", false);
+    if (!p->has_rates)
+        points_note_runs(chart, table, "cell", false);
     struct chart_panel *panel = chart_panel(chart);
-    const struct scale shades = scale_of_metric(chart, &extent, table->metric, request->y_log);
+    const struct scale shades
+        = p->has_rates ? scale_of_rates(chart, &extent)
+                       : scale_of_metric(chart, &extent, table->metric, request->y_log);
     write_csv(chart, p);
     const double widest = write_values(chart, p, &shades, turned);
-    write_colours(chart, &extent, &shades, table->metric);
+    write_colours(chart, &extent, &shades, p);
     chart_number(chart, "written", written);
     panel->heading = shades.axis.label;
     if (chart->panel_count == 1)
-        chart->subject = chart_words(chart, "%s by %s and %s", caption_metric(table->metric).text,
+        chart->subject = chart_words(chart, "%s by %s and %s", points_caption(p).text,
                                      names_of_factor(chart, p->runs, across->key),
                                      names_of_factor(chart, p->runs, upright->key));
     panel->x = axis_evenly(across, chart, false);
@@ -184,7 +204,8 @@ static bool build(struct database *database, struct plot_runs *runs,
         struct points p = {runs, &x, .y = &y};
         good = metric_choose(database, runs, count > 0 ? request->metrics[i] : NULL, &metric,
                              failure)
-               && points_read(database, &p, metric, chart, failure);
+               && points_read(database, &p, metric, chart, failure)
+               && points_take_rates(database, runs, &p, failure);
         chart->panel_metric = count > 1 ? p.table.metric : NULL;
         good = good && write_chart(&p, request, chart);
         table_free(&p.table);

@@ -42,6 +42,7 @@ struct span {
     const char *entry;        /* of a fault: see each_fault_label(); or NULL */
     const char *by_role;      /* of a fault: its label if it hit the leader, "crash leader" */
     bool is_named;            /* the user has named the entry */
+    bool awaits_restart;      /* a fault such as a crash without `for` */
 };
 
 struct spans {
@@ -59,6 +60,7 @@ struct history {
     struct spans leaders;
     struct spans faults; /* `text` is a name, "crash n2" or "crash leader"; `brief` is the kind */
     struct spans storms;
+    double heals_at;        /* `settle` then ends all faults; else the end of the run */
     bool has_stale_leaders; /* else each overlap is split brain or a handover */
     bool lacks_work;        /* it can have hatched spans, but the run could not be repeated */
 };
@@ -72,6 +74,9 @@ bool history_read(struct database *database, const char *path, const struct plot
  * history->lane, and loses the spans that are over. */
 void history_add_overlap(const struct history *history, struct spans *lane, const struct span *part,
                          struct arena *arena, struct spans *row);
+
+/* When one of history->faults ends for this target. */
+double history_fault_end(const struct history *history, const struct span *fault, const char *node);
 
 static inline bool span_is_hatched(enum span_kind kind)
 {

@@ -6,6 +6,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/file_names.h"
 #include "analysis/base/text.h"
+#include "analysis/plot/answer.h"
 #include "analysis/plot/board/board.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/colours.h"
@@ -134,8 +135,27 @@ static bool build_kind(const struct plot_kind *kind, struct database *database,
                        struct plot_runs *runs, const struct plot_request *request,
                        struct chart *chart, struct failure *failure)
 {
+    const bool states_answer = request->title == NULL && !kind->over_time
+                               && !database_is_observed(database) && answer_applies(runs, request);
+    if (states_answer && !answer_give_title(database, runs, chart, failure))
+        return false;
     return kind->build != NULL ? kind->build(database, runs, request, chart, failure)
                                : preset_build(kind, database, runs, request, chart, failure);
+}
+
+/* A scenario without a title has the name of its file, which says nothing. */
+static void name_scenario(const struct plot_kind *kind, struct chart *chart,
+                          const struct plot_runs *runs)
+{
+    const char *name = chart_words(chart, "%s", runs_title(runs, &chart->arena));
+    if (chart->title != NULL && !kind->over_time) { /* it is the answer */
+        chart->scenario = file_name_is_yaml(name) ? NULL : name;
+        return;
+    }
+    if (chart->title == NULL)
+        chart->title = name;
+    if (file_name_is_yaml(chart->title))
+        chart->title = chart->subject;
 }
 
 static bool build_chart(const struct plot_kind *kind, struct database *database,
@@ -174,10 +194,8 @@ static bool build_chart(const struct plot_kind *kind, struct database *database,
         fairness_note(chart, runs);
     if (good && chart->empty != NULL && !request->one_run)
         explain_emptiness(chart, runs);
-    if (chart->title == NULL && runs->count > 0)
-        chart->title = chart_words(chart, "%s", runs_title(runs, &chart->arena));
-    if (chart->title != NULL && file_name_is_yaml(chart->title))
-        chart->title = chart->subject;
+    if (runs->count > 0)
+        name_scenario(kind, chart, runs);
     if (chart->omission != NULL)
         chart_caution(chart, chart->omission);
     const struct board *board = chart->panels->board;

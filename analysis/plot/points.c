@@ -3,6 +3,9 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/compare/answer/verdict.h"
+#include "analysis/plot/rates.h"
+#include "analysis/rate/words.h"
 #include "analysis/store/read/metrics.h"
 #include "analysis/variants/captions.h"
 #include "analysis/variants/table.h"
@@ -85,7 +88,44 @@ bool points_read(struct database *database, struct points *p, uint32_t metric, s
                                     &p->table, failure);
     if (good)
         table_set_intervals(&p->table, chart->interval);
+    for (size_t i = 0; good && i < p->table.count; i++)
+        if (table_p99_is_longest(&p->table, &p->table.rows[i]))
+            chart_caution(chart, P99_IS_LONGEST);
     return good;
+}
+
+bool points_take_rates(struct database *database, struct plot_runs *runs, struct points *p,
+                       struct failure *failure)
+{
+    if (!rates_are_about(p->table.metric))
+        return true;
+    if (runs_verdict(database, runs, failure) == NULL)
+        return false;
+    for (size_t i = 0; i < p->table.count && rates_exist(runs->verdict); i++)
+        p->has_rates |= rates_find(runs, &p->caveats[i]) != NULL;
+    for (size_t i = 0; i < p->table.count && p->has_rates; i++) {
+        struct table_row *row = &p->table.rows[i];
+        const struct rate *rate = rates_find(runs, &p->caveats[i]);
+        table_row_free(row);
+        *row = (struct table_row){.runs = p->caveats[i].runs};
+        if (rate == NULL)
+            continue;
+        row->count = (size_t) rate->runs;
+        row->estimate = rate->per_day.value;
+        row->low = rate->per_day.low;
+        row->high = rate_has_upper_end(rate) ? rate->per_day.high : (double) INFINITY;
+    }
+    return true;
+}
+
+struct phrase points_rate_text(const struct points *p, size_t at)
+{
+    return rate_cell(rates_find(p->runs, &p->caveats[at]), rates_unit(p->runs->verdict));
+}
+
+struct phrase points_caption(const struct points *p)
+{
+    return p->has_rates ? phrase_format("False failovers") : caption_metric(p->table.metric);
 }
 
 bool points_lack_leader(const struct points *p, size_t at)

@@ -27,11 +27,21 @@ struct points {
     const struct factors *facets;                /* their panels take the place of `y`; or NULL */
     struct table table;                          /* a row for each point; see points_index() */
     struct caveats *caveats;                     /* likewise; in the chart's arena */
+    bool has_rates;                              /* see points_take_rates() */
 };
 
-/* Sets the last two fields. False: *failure says why. Call table_free() in any case. */
+/* Sets `table` and `caveats`. False: *failure says why. Call table_free() in any case. */
 bool points_read(struct database *database, struct points *p, uint32_t metric, struct chart *chart,
                  struct failure *failure);
+/* If the points count false failovers, and some have an estimated rate, each row gets the rate a day
+ * of its variant instead; `count` then has the runs of that estimate, or 0. `runs` are those of the
+ * points. False: *failure says why. */
+bool points_take_rates(struct database *database, struct plot_runs *runs, struct points *p,
+                       struct failure *failure);
+/* "27/month" or "none found", for a point with a rate. */
+struct phrase points_rate_text(const struct points *p, size_t at);
+/* caption_metric(), or the words for the rates. */
+struct phrase points_caption(const struct points *p);
 uint32_t points_index(const struct points *p, unsigned series, unsigned x, unsigned y);
 /* The index of the run's point; GROUP_NONE if it has none. */
 uint32_t points_place(const struct points *p, const struct plot_run *run);

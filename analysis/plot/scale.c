@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/plot/board/ruler.h"
+#include "analysis/plot/rates.h"
 
 #define TINY 1e-6
 #define STEPS 6u  /* between the ticks of an axis; more would only crowd the picture */
@@ -91,11 +92,18 @@ struct scale scale_of_metric(struct chart *chart, const struct extent *e,
     const char *remark = caption_remark(metric);
     if (remark != NULL)
         chart_note(chart, "%s", wording_text(words, &chart->wording, remark));
-    const bool has_start = strcmp(metric->name, "availability") == 0;
-    const struct phrase caption
-        = phrase_format("%s%s", caption_metric(metric).text, has_start ? " with start-up" : "");
+    const struct phrase caption = caption_metric(metric);
     return scale_make(chart, e, metric->unit, wording_text(words, &chart->wording, caption.text),
                       wish);
+}
+
+struct scale scale_of_rates(struct chart *chart, const struct extent *e)
+{
+    const struct board_range range = ruler_rate_range(e);
+    chart_note(chart, RATES_NOTE);
+    return (struct scale){{chart_words(chart, "False failovers (estimated)"), range.from, range.to,
+                           .logarithmic = true, .unit = UNIT_COUNT, .factor = 1, .has_rates = true},
+                          .unit = {1, ""}};
 }
 
 double scale_value(const struct scale *scale, double value)
@@ -157,8 +165,9 @@ static bool try_ticks(const struct choice *c, unsigned steps, struct ticks *tick
     const double factor = axis->has_units ? axis->factor : 1;
     const struct board_range range = {fmax(fmin(axis->from, axis->to), 2 * axis->zero) / factor,
                                       fmax(axis->from, axis->to) / factor};
-    const struct ruler r
-        = ruler_within(axis->has_units ? axis->unit : UNIT_COUNT, axis->logarithmic, range, steps);
+    const enum metric_unit unit = axis->has_units ? axis->unit : UNIT_COUNT;
+    const struct ruler r = axis->has_rates ? ruler_of_rates(range)
+                                           : ruler_within(unit, axis->logarithmic, range, steps);
     const struct tick zero = {axis->zero, phrase_format("%d", axis->shows_rest ? 100 : 0)};
     bool have_room = true;
     ticks->count = 0;
@@ -167,7 +176,11 @@ static bool try_ticks(const struct choice *c, unsigned steps, struct ticks *tick
             = {t->at * factor, axis->shows_rest ? phrase_format("%.9g", 100 - t->at) : t->label};
         if (zero.at > 0 && !are_apart(c, &zero, &tick))
             continue;
-        have_room &= ticks->count == 0 || are_apart(c, &ticks->all[ticks->count - 1], &tick);
+        const bool is_apart
+            = ticks->count == 0 || are_apart(c, &ticks->all[ticks->count - 1], &tick);
+        if (!is_apart && axis->has_rates) /* fewer steps would give the same periods */
+            continue;
+        have_room &= is_apart;
         ticks->all[ticks->count++] = tick;
     }
     if (zero.at > 0)

@@ -43,6 +43,8 @@ struct scale scale_make(struct chart *chart, const struct extent *e, enum metric
                         const char *words, enum chart_log wish);
 struct scale scale_of_metric(struct chart *chart, const struct extent *e,
                              const struct metric_info *metric, enum chart_log wish);
+/* For estimated false failovers a day; see ruler_rate_range(). */
+struct scale scale_of_rates(struct chart *chart, const struct extent *e);
 
 /* A value in the axis's unit; NAN if the axis has no place for it. */
 double scale_value(const struct scale *scale, double value);

@@ -5,6 +5,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/plot/legend.h"
+#include "analysis/plot/rates.h"
 #include "analysis/plot/scale.h"
 #include "sim/assert.h"
 
@@ -13,10 +14,10 @@
 #define CHOICE "linecolor rgb black linewidth 1.6 pointtype ring pointsize 2.3 * dot"
 
 /* On the axis. Without a whole interval, both ends lie at the estimate. */
-static struct scatter_value placed(const struct scale *scale, struct scatter_value v)
+static struct scatter_value placed(const struct scale *scale, struct scatter_value v, bool has_bar)
 {
     const double value = scale_value(scale, v.estimate);
-    if (!isfinite(v.low) || !isfinite(v.high))
+    if (!isfinite(v.low) || !isfinite(v.high) || !has_bar)
         return (struct scatter_value){value, value, value};
     return (struct scatter_value){value, scale_end(scale, v.low), scale_end(scale, v.high)};
 }
@@ -72,10 +73,16 @@ static void write_numbers(struct chart *chart, struct chart_panel *panel, const 
     }
 }
 
-/* A logarithmic axis has none for 0. */
+static bool is_below(const struct scale *scale, double value)
+{
+    return scale->axis.has_rates && value < scale->axis.from;
+}
+
+/* A logarithmic axis has none for 0, and that of rates has none for a very low one. */
 static bool has_place(const struct scatter *s, const struct scatter_point *p)
 {
-    return !isnan(scale_value(&s->x, p->x.estimate)) && !isnan(scale_value(&s->y, p->y.estimate));
+    return !isnan(scale_value(&s->x, p->x.estimate)) && !isnan(scale_value(&s->y, p->y.estimate))
+           && !is_below(&s->x, p->x.estimate) && !is_below(&s->y, p->y.estimate);
 }
 
 /* The name stands a little higher than its point, or lower at the top, clear of the error bar. */
@@ -104,10 +111,66 @@ static void mark_choice(struct chart *chart, struct chart_panel *panel, const st
     const struct chart_dot ring
         = {scale_value(&s->x, p->x.estimate), scale_value(&s->y, p->y.estimate), .style = CHOICE};
     ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, ring);
-    if (s->choice != NULL)
-        chart_entry(chart, (struct chart_entry){s->choice, .point = CHOICE});
+    chart_entry(chart, (struct chart_entry){s->choice, .point = CHOICE});
     if (s->joined)
         write_name(chart, panel, s, p, chart_words(chart, "choice: %s", p->step));
+}
+
+/* The choice has no point, so words at the lower end of the rates say where it lies. */
+static void name_low_choice(struct chart *chart, struct chart_panel *panel, const struct scatter *s,
+                            const struct scatter_point *p)
+{
+    struct scatter_point edge = *p;
+    if (s->y.axis.has_rates)
+        edge.y.estimate = s->y.axis.from;
+    else
+        edge.x.estimate = s->x.axis.from;
+    write_name(chart, panel, s, &edge,
+               chart_words(chart, "choice: %s, %s", s->joined ? p->step : p->name, p->low_rate));
+}
+
+static void write_limit(struct chart *chart, const struct scatter *s)
+{
+    const char axis = s->y.axis.has_rates ? 'y' : 'x';
+    fputs("if (!has_letters) {\n", chart->program);
+    rates_write_excess(chart->program, axis, s->rate_limit, true);
+    fprintf(chart->program,
+            axis == 'y' ? "set arrow from graph 0, first %.9g to graph 1, first %.9g"
+                        : "set arrow from first %.9g, graph 0 to first %.9g, graph 1",
+            s->rate_limit, s->rate_limit);
+    fputs(" nohead back " RATES_LIMIT_STYLE "\n}\n", chart->program);
+}
+
+static void note_low_rates(struct chart *chart, const struct scatter *s)
+{
+    for (const struct scatter_point *p = s->points; s->joined && p < s->points + s->count; p++)
+        if (p->low_rate != NULL && !has_place(s, p))
+            chart_caution(
+                chart,
+                chart_words(chart,
+                            "A line ends where false failovers are <1/year, or none was found"));
+}
+
+static void write_names(struct chart *chart, struct chart_panel *panel, const struct scatter *s,
+                        bool numbered)
+{
+    const bool needs_legend = numbered || s->joined || any_touch(s);
+    unsigned series = 0;
+    fprintf(chart->program, "array look[%u]\n", s->count);
+    for (unsigned i = 0; i < s->count; i++) {
+        const struct scatter_point *p = &s->points[i];
+        if (s->joined && i + 1 < s->count && p[1].look == p->look)
+            continue; /* a line has one entry */
+        fprintf(chart->program, "look[%u] = %u\n", ++series, p->look + 1);
+        const unsigned longest = p->is_chosen ? 2 * NAME_BYTES : NAME_BYTES;
+        const bool is_low = !s->joined && p->low_rate != NULL && !has_place(s, p);
+        const char *name = is_low ? chart_words(chart, "%s: %s", p->name, p->low_rate) : p->name;
+        if (!needs_legend && has_place(s, p) && strlen(p->name) <= longest)
+            write_name(chart, panel, s, p, p->name);
+        else
+            write_entry(chart, s, p, numbered ? chart_words(chart, "%u: %s", i + 1, name) : name);
+    }
+    chart_number(chart, "series", series);
 }
 
 static void write_steps(struct chart *chart, struct chart_panel *panel, const struct scatter *s)
@@ -124,30 +187,16 @@ void scatter_write(struct chart *chart, const struct scatter *s)
 {
     struct chart_panel *panel = chart_panel(chart);
     const bool numbered = !s->joined && needs_numbers(s);
-    const bool needs_legend = numbered || s->joined || any_touch(s);
-    unsigned series = 0;
     panel->x = s->x.axis;
     panel->y = s->y.axis;
     panel->height = s->joined ? 26 : 20; /* the steps need room */
     chart->wide |= s->joined;
-    fprintf(chart->program, "array look[%u]\n", s->count);
-    for (unsigned i = 0; i < s->count; i++) {
-        const struct scatter_point *p = &s->points[i];
-        if (s->joined && i + 1 < s->count && p[1].look == p->look)
-            continue; /* a line has one entry */
-        fprintf(chart->program, "look[%u] = %u\n", ++series, p->look + 1);
-        const unsigned longest = p->is_chosen ? 2 * NAME_BYTES : NAME_BYTES;
-        if (!needs_legend && has_place(s, p) && strlen(p->name) <= longest)
-            write_name(chart, panel, s, p, p->name);
-        else
-            write_entry(chart, s, p,
-                        numbered ? chart_words(chart, "%u: %s", i + 1, p->name) : p->name);
-    }
-    chart_number(chart, "series", series);
+    write_names(chart, panel, s, numbered);
     chart_block(chart, "points");
     for (unsigned i = 0; i < s->count; i++) {
         const struct scatter_point *p = &s->points[i];
-        const struct scatter_value x = placed(&s->x, p->x), y = placed(&s->y, p->y);
+        const struct scatter_value x = placed(&s->x, p->x, has_place(s, p));
+        const struct scatter_value y = placed(&s->y, p->y, has_place(s, p));
         chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.low, y.estimate});
         chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.high, y.estimate});
         chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.estimate, y.low});
@@ -161,6 +210,11 @@ void scatter_write(struct chart *chart, const struct scatter *s)
     for (const struct scatter_point *p = s->points; p < s->points + s->count; p++)
         if (p->is_chosen && has_place(s, p))
             mark_choice(chart, panel, s, p);
+        else if (p->is_chosen && p->low_rate != NULL)
+            name_low_choice(chart, panel, s, p);
+    if (s->rate_limit > 0)
+        write_limit(chart, s);
+    note_low_rates(chart, s);
     if (s->joined && s->count <= SCATTER_NAMES_MAX)
         write_steps(chart, panel, s);
     if (numbered)

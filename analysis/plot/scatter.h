@@ -17,6 +17,7 @@ struct scatter_point {
     bool is_chosen;
     double size;      /* on a line: from 0 for its first point to 1 for its last one */
     const char *step; /* on a line: its value of the setting that changes along it */
+    const char *low_rate; /* "<1/year" or "none found", which can lie beyond the axis; or NULL */
 };
 
 struct scatter {
@@ -26,7 +27,8 @@ struct scatter {
     /* Lines join neighbours with the same look. Otherwise each point has a name of its own, and
      * there are at most SCATTER_NAMES_MAX. */
     bool joined;
-    const char *choice; /* the legend's words for a chosen point; NULL: its name says so */
+    const char *choice; /* the legend's words for a chosen point */
+    double rate_limit;  /* of the axis that has rates; or 0 */
 };
 
 /* Writes a panel and its legend. Points have their names, or numbers if their looks do not tell

@@ -6,27 +6,30 @@
 
 #include "analysis/base/array.h"
 #include "analysis/compare/answer/verdict.h"
+#include "analysis/plot/answer.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/plot.h"
 #include "analysis/plot/points.h"
+#include "analysis/plot/rates.h"
 #include "analysis/plot/scatter.h"
 #include "analysis/store/read/metrics.h"
 
 #define DEFAULT_Y "false_failovers"
-#define SECOND_Y "messages_per_second" /* if the variants have equally many */
+#define SECOND_Y "messages_per_second" /* if false failovers tell no variants apart */
 #define OUTLIER 5                      /* times most other values */
 
 struct point {
     const struct table_row *x, *y;
     struct caveats caveats;
     bool is_chosen; /* by the verdict */
+    const char *low_rate; /* as in struct scatter_point */
 };
 
 struct trade {
     struct plot_runs *runs;
     const struct plot_request *request;
-    const struct table *xs, *ys;
+    const struct points *xs, *ys;
     struct point *points; /* one for each variant */
     unsigned count;
 };
@@ -34,6 +37,12 @@ struct trade {
 static bool is_drawn(const struct point *p)
 {
     return p->x->count > 0 && p->y->count > 0;
+}
+
+/* Whether the axes must have room for it. */
+static bool is_in_view(const struct point *p)
+{
+    return is_drawn(p) && (p->low_rate == NULL || p->is_chosen);
 }
 
 static bool is_bound(const struct point *p)
@@ -56,6 +65,11 @@ static void write_csv_value(struct chart *chart, const struct table_row *row)
     chart_cell(chart, has_bar ? v.high : (double) NAN);
 }
 
+static const char *name_of(const struct points *p)
+{
+    return p->has_rates ? RATES_NAME : p->table.metric->name;
+}
+
 static void write_csv(const struct trade *t, struct chart *chart)
 {
     chart->has_caveats = true;
@@ -68,9 +82,9 @@ static void write_csv(const struct trade *t, struct chart *chart)
         write_csv_value(chart, p->x);
         write_csv_value(chart, p->y);
         chart_cell(chart, p->is_chosen);
-        chart_cell(chart, (double) p->x->count);
-        chart_cell_text(chart, t->xs->metric->name);
-        chart_cell_text(chart, t->ys->metric->name);
+        chart_cell(chart, (double) (t->xs->has_rates ? p->y : p->x)->count);
+        chart_cell_text(chart, name_of(t->xs));
+        chart_cell_text(chart, name_of(t->ys));
         chart_caveat_cells(chart, is_bound(p), p->caveats.untested);
         chart_csv_row_end(chart);
     }
@@ -108,6 +122,7 @@ static const char *step_text(const struct axis *axis, unsigned at, struct chart 
 static void list_lines(const struct trade *t, const struct axis *axis, struct scatter *s,
                        struct chart *chart)
 {
+    const bool has_rates = t->xs->has_rates || t->ys->has_rates;
     for (unsigned series = 0; series < t->runs->series_count; series++) {
         const char *name = legend_text(chart, t->runs, series, NULL);
         const unsigned before = s->count;
@@ -122,13 +137,16 @@ static void list_lines(const struct trade *t, const struct axis *axis, struct sc
                                                  .look = legend_look(t->runs, series),
                                                  .is_chosen = p->is_chosen,
                                                  .size = at / (axis->count - 1.0),
-                                                 .step = step_text(axis, at, chart)};
+                                                 .step = step_text(axis, at, chart),
+                                                 .low_rate = p->low_rate};
         if (s->count == before)
-            chart_remark(chart, legend_text(chart, t->runs, series, "no value"));
+            chart_remark(chart, legend_text(chart, t->runs, series,
+                                            has_rates ? RATES_NO_ESTIMATE : "no value"));
     }
     if (s->count < t->count)
-        chart_caution(chart, chart_words(chart, "Not shown: %s without a value",
-                                         phrase_counted(t->count - s->count, "variant").text));
+        chart_caution(chart, chart_words(chart, "Not shown: %s without %s",
+                                         phrase_counted(t->count - s->count, "variant").text,
+                                         has_rates ? "an estimate" : "a value"));
     struct arena *arena = &chart->arena;
     const char *ends = chart_words(chart, "%s to %s", caption_values(arena, axis->texts[0]),
                                    caption_values(arena, axis->texts[axis->count - 1]));
@@ -140,19 +158,23 @@ static void list_points(const struct trade *t, struct scatter *s, struct chart *
     for (unsigned i = 0; i < t->count; i++) {
         const struct point *p = &t->points[i];
         if (is_drawn(p))
-            s->points[s->count++] = (struct scatter_point){
-                value_of(p->x), value_of(p->y), legend_text(chart, t->runs, i, NULL),
-                .look = legend_look(t->runs, i), .is_chosen = p->is_chosen};
+            s->points[s->count++] = (struct scatter_point){value_of(p->x),
+                                                           value_of(p->y),
+                                                           legend_text(chart, t->runs, i, NULL),
+                                                           .look = legend_look(t->runs, i),
+                                                           .is_chosen = p->is_chosen,
+                                                           .low_rate = p->low_rate};
     }
 }
 
 static void name_undrawn(const struct trade *t, struct chart *chart)
 {
     for (unsigned i = 0; i < t->count; i++) {
-        const struct table *lacking = t->points[i].x->count > 0 ? t->ys : t->xs;
-        const char *why = caveats_absence(
-            chart, caveats_of_series(t->runs, i),
-            chart_words(chart, "no value of “%s”", caption_metric(lacking->metric).text));
+        const struct points *lacking = t->points[i].x->count > 0 ? t->ys : t->xs;
+        const char *usual = lacking->has_rates ? RATES_NO_ESTIMATE
+                                               : chart_words(chart, "no value of “%s”",
+                                                             points_caption(lacking).text);
+        const char *why = caveats_absence(chart, caveats_of_series(t->runs, i), usual);
         if (!is_drawn(&t->points[i]))
             chart_remark(chart, legend_text(chart, t->runs, i, why));
     }
@@ -180,12 +202,16 @@ static bool find_points(struct database *database, struct trade *t, struct chart
     const struct verdict *v = NULL;
     if (t->runs->whole == NULL && (v = runs_verdict(database, t->runs, failure)) == NULL)
         return false;
-    caveats_take_answer(chart, v);
+    answer_quote(chart, v);
     t->points = arena_array(&chart->arena, t->count, sizeof *t->points);
     for (unsigned i = 0; i < t->count; i++) {
         struct point *p = &t->points[i];
-        *p = (struct point){&t->xs->rows[i], &t->ys->rows[i],
+        *p = (struct point){&t->xs->table.rows[i], &t->ys->table.rows[i],
                             .caveats = caveats_of_series(t->runs, i)};
+        const struct points *rates = t->ys->has_rates ? t->ys : t->xs;
+        if (rates->has_rates && is_drawn(p)
+            && !rates_have_number(t->runs->verdict, rates_find(t->runs, &p->caveats)))
+            p->low_rate = chart_words(chart, "%s", points_rate_text(rates, i).text);
         const uint32_t group = p->caveats.run->group;
         if (v != NULL && group != GROUP_NONE)
             p->is_chosen
@@ -202,23 +228,38 @@ static bool has_outliers(const struct trade *t, const struct table *table, bool 
     *e = (struct extent){.keeps_zero = true};
     for (unsigned i = 0; i < t->count; i++) {
         const struct table_row *row = &table->rows[i];
-        if (is_drawn(&t->points[i]) && of_rest)
+        if (is_in_view(&t->points[i]) && of_rest)
             extent_add(e, 1 - row->estimate, 1 - row->high, 1 - row->low);
-        else if (is_drawn(&t->points[i]))
+        else if (is_in_view(&t->points[i]))
             (row->at_least ? extent_add_bound : extent_add)(e, row->estimate, row->low, row->high);
     }
     for (unsigned i = 0; i < t->count; i++) {
         const double value = of_rest ? 1 - table->rows[i].estimate : table->rows[i].estimate;
-        small += is_drawn(&t->points[i]) && !table->rows[i].at_least && value > 0
+        small += is_in_view(&t->points[i]) && !table->rows[i].at_least && value > 0
                  && OUTLIER * value < e->most;
     }
     return 2 * small > e->positive || extent_is_wide(e);
 }
 
+static struct scale scale_with_limit(const struct trade *t, const struct points *rates,
+                                     struct chart *chart)
+{
+    const struct verdict *v = t->runs->verdict;
+    struct extent e = {};
+    extent_add(&e, rates_unit(v).per_day, NAN, NAN);
+    for (unsigned i = 0; i < t->count; i++)
+        if (rates_have_number(v, rates_find(t->runs, &rates->caveats[i])))
+            extent_add(&e, rates->table.rows[i].estimate, NAN, NAN);
+    return scale_of_rates(chart, &e);
+}
+
 /* Shares near 100 % differ in what they lack, so that gets the logarithmic scale: 90, 99, 99.9. */
 static struct scale scale_of(const struct trade *t, enum overlay_column axis, struct chart *chart)
 {
-    const struct table *table = axis == OVERLAY_X ? t->xs : t->ys;
+    const struct points *own = axis == OVERLAY_X ? t->xs : t->ys;
+    const struct table *table = &own->table;
+    if (own->has_rates)
+        return scale_with_limit(t, own, chart);
     const bool is_share = table->metric->unit == UNIT_RATIO && !table->metric->less_is_better;
     const bool is_free
         = !chart->axes_may_change && wishes_log(t->request, axis, LOG_AUTOMATIC) == LOG_AUTOMATIC;
@@ -237,25 +278,32 @@ static struct scale scale_of(const struct trade *t, enum overlay_column axis, st
 
 static bool write_chart(struct trade *t, struct chart *chart, struct failure *failure)
 {
-    const struct metric_info *x = t->xs->metric, *y = t->ys->metric;
-    unsigned drawn = 0;
-    for (const struct point *p = t->points; p < t->points + t->count; p++)
+    const struct metric_info *x = t->xs->table.metric, *y = t->ys->table.metric;
+    unsigned drawn = 0, low = 0;
+    for (const struct point *p = t->points; p < t->points + t->count; p++) {
         drawn += is_drawn(p);
+        low += p->low_rate != NULL;
+    }
     if (drawn == 0)
         return chart_empty(chart, "no variant has values of both %s and %s", x->name, y->name);
+    if (low == drawn)
+        return chart_empty(chart, "no variant has as much as one false failover a year");
 
-    struct phrase across = caption_metric(x);
+    struct phrase across = points_caption(t->xs);
     across.text[0] = (char) tolower((unsigned char) across.text[0]);
-    chart->subject = chart_words(chart, "%s vs. %s", caption_metric(y).text, across.text);
+    chart->subject = chart_words(chart, "%s vs. %s", points_caption(t->ys).text, across.text);
     chart_note(chart, "The %s %s is better.", y->less_is_better ? "lower" : "upper",
                x->less_is_better ? "left" : "right");
-    points_note_runs(chart, t->xs, "point", true);
-    points_note_constants(chart, t->ys);
+    points_note_runs(chart, t->xs->has_rates ? &t->ys->table : &t->xs->table, "point", true);
+    points_note_constants(chart, &t->ys->table);
     struct axis axis;
     struct scatter s = {.points = arena_array(&chart->arena, t->count, sizeof *s.points)};
     s.x = scale_of(t, OVERLAY_X, chart);
     s.y = scale_of(t, OVERLAY_Y, chart);
-    s.choice = "the choice of “conclave compare”";
+    const struct verdict *v = t->runs->verdict;
+    const bool has_stars = v != NULL && v->outcome.choice == GROUP_NONE;
+    s.choice = has_stars ? "best of those that pass" : "choice";
+    s.rate_limit = t->xs->has_rates || t->ys->has_rates ? rates_unit(v).per_day : 0;
     write_csv(t, chart); /* while each variant is a series */
     s.joined = find_lines(t, &axis);
     if (!s.joined && t->count > SCATTER_NAMES_MAX)
@@ -304,6 +352,22 @@ static bool has_values(const struct points *p, double least, double most)
     return true;
 }
 
+/* Whether false failovers would put all points on one line, or leave out most variants. */
+static bool tell_nothing(const struct points *p)
+{
+    const struct table *t = &p->table;
+    if (!p->has_rates) {
+        const double first = t->count > 1 && t->rows->count > 0 ? t->rows->estimate : 0;
+        return has_values(p, first, first);
+    }
+    unsigned estimated = 0, numbers = 0;
+    for (size_t i = 0; i < t->count; i++) {
+        estimated += t->rows[i].count > 0;
+        numbers += rates_have_number(p->runs->verdict, rates_find(p->runs, &p->caveats[i]));
+    }
+    return numbers == 0 || 2 * estimated <= t->count;
+}
+
 static bool build(struct database *database, struct plot_runs *runs,
                   const struct plot_request *request, struct chart *chart, struct failure *failure)
 {
@@ -312,18 +376,16 @@ static bool build(struct database *database, struct plot_runs *runs,
         return false;
     runs_group(runs, NULL, 0);
     struct points xs = {.runs = runs}, ys = xs, second = xs;
-    struct trade t = {runs, request, &xs.table, &ys.table, .count = runs->series_count};
+    struct trade t = {runs, request, &xs, &ys, .count = runs->series_count};
     bool good = points_read(database, &xs, x, chart, failure)
-                && points_read(database, &ys, y, chart, failure);
-    /* False failovers that are equal in all variants would put all points on one line. */
+                && points_read(database, &ys, y, chart, failure)
+                && points_take_rates(database, runs, &xs, failure)
+                && points_take_rates(database, runs, &ys, failure);
     const bool chooses_y = request->y == NULL && request->metric_count < 2;
-    const double first
-        = good && ys.table.count > 1 && ys.table.rows->count > 0 ? ys.table.rows->estimate : 0;
-    if (good && chooses_y && strcmp(t.xs->metric->name, SECOND_Y) != 0
-        && has_values(&ys, first, first)) {
+    if (good && chooses_y && strcmp(xs.table.metric->name, SECOND_Y) != 0 && tell_nothing(&ys)) {
         y = metric_find(SECOND_Y, strlen(SECOND_Y));
         good = points_read(database, &second, y, chart, failure);
-        t.ys = good && has_values(&second, 0, INFINITY) ? &second.table : t.ys;
+        t.ys = good && has_values(&second, 0, INFINITY) ? &second : t.ys;
     }
     good = good && find_points(database, &t, chart, failure) && write_chart(&t, chart, failure);
     table_free(&xs.table);

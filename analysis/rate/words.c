@@ -133,6 +133,12 @@ struct phrase rate_limit_words(struct rate_limit limit)
     return phrase_format("%s %s", a.number.text, a.period->in_sentence);
 }
 
+struct phrase rate_limit_cell(struct rate_limit limit)
+{
+    const struct amount a = amount_of(limit.per_day, period_of(limit), 2, ROUND_NEAREST);
+    return phrase_format("%s/%s", a.number.text, a.period->in_cell);
+}
+
 /* ---- Doubts and notes ------------------------------------------------------------------------ */
 
 static struct phrase days_words(double days)

@@ -19,8 +19,9 @@ struct phrase rate_words_with_noun(const struct rate *rate, struct rate_limit li
 struct phrase rate_leader_words(const struct rate *rate, struct rate_limit limit);
 /* ", mostly from pauses", if one kind of fault causes most of them; otherwise "". */
 struct phrase rate_cause_words(const struct rate *rate);
-/* "1 a month" */
+/* "1 a month"; and for a cell, "1/month". */
 struct phrase rate_limit_words(struct rate_limit limit);
+struct phrase rate_limit_cell(struct rate_limit limit);
 /* Below this rate a day, these functions give a bound instead of the value. */
 double rate_display_floor(double limit_per_day);
 bool rate_is_below_display(const struct rate *rate, struct rate_limit limit);

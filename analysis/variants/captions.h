@@ -8,6 +8,9 @@
 
 /* "Mean outage" for `downtime.mean`. */
 struct phrase caption_metric(const struct metric_info *metric);
+/* The shorter heading of its column in a list of variants. The count of false failovers has "per
+ * run", because their estimated rate can stand beside it. */
+struct phrase caption_column(const struct metric_info *metric);
 /* "Packet loss" for `network.loss`; "Length of fault 1" for `faults.0.for`. */
 const char *caption_key(struct arena *arena, const char *key);
 /* The unit of a plain number in a shipped system's setting, such as "ms"; or "". */

@@ -202,9 +202,16 @@ bool table_row_is_constant(const struct table_row *row)
     const bool is_complete = row->without == 0 && !row->at_least && !row->measurement.is_cut_off;
     const bool limits_rarity
         = row->measurement.estimate.value == 0 && row->measurement.estimate.high > 0;
-    if (row->count < 2 || !is_complete || limits_rarity)
+    if (row->count < 2 || row->values == NULL || !is_complete || limits_rarity)
         return false;
     return all_equal(row->values, row->count, row->estimate);
+}
+
+bool table_p99_is_longest(const struct table *t, const struct table_row *row)
+{
+    constexpr size_t samples_min = 100;
+    return t->of_elections && metric_has_statistic(t->metric, STATISTIC_P99) && row->count > 0
+           && row->sample_count < samples_min;
 }
 
 struct phrase table_interval_text(const struct table *t, const struct table_row *row)

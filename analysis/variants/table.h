@@ -135,6 +135,10 @@ bool table_row_is_constant(const struct table_row *row);
 /* The interval of the row's estimate as metric_interval_text() writes it, or ALL_RUNS_AGREE. */
 struct phrase table_interval_text(const struct table *table, const struct table_row *row);
 
+/* Whether the table has a p99, and the row has so few samples that this is their maximum. */
+bool table_p99_is_longest(const struct table *table, const struct table_row *row);
+#define P99_IS_LONGEST "With fewer than 100 samples, p99 is the longest one"
+
 /* "183 ms", or "≥ 40 s". */
 struct phrase metric_value_text(enum metric_unit unit, double value, bool at_least);
 /* The same for a row's estimate. All shares of a table have the same number of decimals. */

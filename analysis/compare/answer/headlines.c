@@ -1,5 +1,6 @@
 #include "analysis/compare/answer/headlines.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include "analysis/base/join.h"
@@ -8,6 +9,7 @@
 
 #define NAMED_MAX 4u /* variants in one entry */
 #define RANGE_MIN 3u /* so many adjacent numbers become a range */
+static constexpr size_t TITLE_BYTES = 110; /* two lines of a plot */
 
 /* A variant is one of the rivals, with a cell for each combination of the conditions. */
 struct grid_cells {
@@ -18,6 +20,8 @@ struct grid_cells {
     unsigned *variant_of;                         /* by cell */
     const struct factor *conditions[FACTORS_MAX]; /* in the order of the table's labels */
     unsigned condition_count;
+    const struct naming *naming; /* or NULL */
+    bool is_brief;               /* an entry does not list its conditions */
 };
 
 static const char **new_texts(struct arena *arena, unsigned count)
@@ -61,9 +65,19 @@ static bool has_names(const struct factor *factor)
     return !factor->is_setting || factor->kind == VALUES_NAMES;
 }
 
-/* `5% to 30% loss`, or `"leader pauses" and "leader crashes"`. */
-static const char *values_text(struct arena *arena, const struct factor *factor, const bool *has)
+static const char *value_text(const struct grid_cells *g, const struct factor *factor, unsigned i)
 {
+    const char *value = factor->values[i];
+    if (!factor->is_setting)
+        return arena_format(g->arena, "\"%s\"", naming_words(g->naming, value));
+    return g->naming != NULL ? caption_values(g->arena, value) : value;
+}
+
+/* `5% to 30% loss`, or `"leader pauses" and "leader crashes"`. */
+static const char *values_text(const struct grid_cells *g, const struct factor *factor,
+                               const bool *has)
+{
+    struct arena *arena = g->arena;
     const char **parts = new_texts(arena, factor->count);
     unsigned count = 0;
     for (unsigned first = 0; first < factor->count; first++) {
@@ -71,18 +85,22 @@ static const char *values_text(struct arena *arena, const struct factor *factor,
         while (end < factor->count && has[end])
             end++;
         if (end - first >= RANGE_MIN && !has_names(factor)) {
-            parts[count++]
-                = arena_format(arena, "%s to %s", factor->values[first], factor->values[end - 1]);
+            parts[count++] = arena_format(arena, "%s to %s", value_text(g, factor, first),
+                                          value_text(g, factor, end - 1));
             first = end;
         } else if (has[first]) {
-            parts[count++]
-                = arena_format(arena, factor->is_setting ? "%s" : "\"%s\"", factor->values[first]);
+            parts[count++] = value_text(g, factor, first);
         }
     }
     if (!factor->is_setting)
         return join_list(arena, parts, count, " and ");
     const char *values = join_list(arena, parts, count, " or ");
-    return factor_is_design(factor) ? values : caption_setting(arena, factor->key, values);
+    if (factor_is_design(factor))
+        return values;
+    const bool has_noun = strcmp(caption_noun(factor->key), factor->key) != 0;
+    if (g->naming == NULL || has_noun)
+        return caption_setting(arena, factor->key, values);
+    return arena_format(arena, "%s %s", g->naming->of_key(g->naming->context, factor->key), values);
 }
 
 static const char *preposition_of(const struct factor *factor)
@@ -91,12 +109,13 @@ static const char *preposition_of(const struct factor *factor)
 }
 
 /* `under "leader pauses"`, for the one value that the set lacks. */
-static const char *exception_text(struct arena *arena, const struct value_set *set)
+static const char *exception_text(const struct grid_cells *g, const struct value_set *set)
 {
+    struct arena *arena = g->arena;
     bool *only = arena_array(arena, set->factor->count, sizeof *only);
     only[set->last_lacking] = true;
     return arena_format(arena, "%s %s", preposition_of(set->factor),
-                        values_text(arena, set->factor, only));
+                        values_text(g, set->factor, only));
 }
 
 /* "" if every combination of the sets' values has the mark. */
@@ -128,9 +147,11 @@ static const char *conditions_text(const struct grid_cells *g, unsigned variant,
         sets[k] = marked_values(g, factor, variant, marked);
         if (sets[k].lacking == 0)
             continue;
-        const char *values = values_text(arena, factor, sets[k].has);
+        if (g->is_brief)
+            return " in some cases";
+        const char *values = values_text(g, factor, sets[k].has);
         if (has_names(factor) && sets[k].lacking == 1 && sets[k].count > 1)
-            exceptions[exception_count++] = exception_text(arena, &sets[k]);
+            exceptions[exception_count++] = exception_text(g, &sets[k]);
         else if (factor->is_setting)
             settings[setting_count++] = values;
         else
@@ -170,7 +191,8 @@ static const char *take_variants(const struct grid_cells *g, const char **condit
             continue;
         conditions[i] = NULL;
         if (count < NAMED_MAX) {
-            const char *name = factors_level_name(&g->factors, FACTOR_SERIES, i, g->arena);
+            const char *name = naming_words(
+                g->naming, factors_level_name(&g->factors, FACTOR_SERIES, i, g->arena));
             names[count] = arena_format(g->arena, strchr(name, ',') ? "\"%s\"" : "%s", name);
         }
         count++;
@@ -212,13 +234,22 @@ static const char *no_split_brain(const struct verdict *v, uint32_t count)
     return hidden == count ? "not measured" : "none where measured";
 }
 
+/* Only the title of a plot has a line for a mark without a label. */
+static const char *label_of(struct arena *arena, const struct verdict *v, enum failure_mark mark)
+{
+    if (mark_words[mark].label != NULL)
+        return mark_words[mark].label;
+    const char *words = marks_heading(v, mark);
+    return arena_format(arena, "%c%s", toupper((unsigned char) *words), words + 1);
+}
+
 static struct headline failure_line(const struct grid_cells *g, const struct verdict *v,
                                     enum failure_mark mark)
 {
     bool *marked = arena_array(g->arena, g->count, sizeof *marked);
     for (uint32_t i = 0; i < g->count; i++)
         marked[i] = marks_runs(v, i, mark) > 0;
-    struct headline line = line_of(g, mark_words[mark].label, marked);
+    struct headline line = line_of(g, label_of(g->arena, v, mark), marked);
     line.is_failure = line.count > 0;
     if (mark == FAILURE_LOST_WRITES && v->measures_losses_unequally)
         line.label = "Lost writes, where measured";
@@ -258,9 +289,11 @@ static struct grid_cells cells_of(struct arena *arena, const struct verdict *v,
     return g;
 }
 
-const char *headlines_of_stars(struct arena *arena, const struct verdict *v)
+const char *headlines_of_stars(struct arena *arena, const struct verdict *v,
+                               const struct naming *naming)
 {
-    const struct grid_cells g = cells_of(arena, v, NULL);
+    struct grid_cells g = cells_of(arena, v, NULL);
+    g.naming = naming;
     bool *stars = arena_array(arena, g.count, sizeof *stars);
     for (uint32_t i = 0; i < g.count; i++)
         stars[i] = v->outcome.standings[i].has_star;
@@ -284,6 +317,38 @@ struct headlines headlines_find(struct arena *arena, const struct verdict *v)
             lines.all[lines.count++] = line;
     }
     return is_needed ? lines : (struct headlines){.count = 0};
+}
+
+/* NULL if no cell has the failure. */
+static const char *failure_sentence(const struct grid_cells *g, const struct verdict *v,
+                                    enum failure_mark mark)
+{
+    const struct headline line = failure_line(g, v, mark);
+    if (!line.is_failure)
+        return NULL;
+    return arena_format(g->arena, "%s: %s", line.label, headline_joined(g->arena, &line));
+}
+
+const char *headlines_title(struct arena *arena, const struct verdict *v,
+                            const struct naming *naming)
+{
+    struct grid_cells g = cells_of(arena, v, factors_find(&v->factors, v->timeout_key));
+    g.naming = naming;
+    struct grid_cells brief = g;
+    brief.is_brief = true;
+    const char *title = NULL;
+    for (enum failure_mark mark = 0; g.condition_count > 0 && mark < FAILURE_MARK_COUNT; mark++) {
+        const char *text = failure_sentence(&g, v, mark);
+        if (text == NULL || (title != NULL && mark_words[mark].label == NULL))
+            continue;
+        const char *before = title != NULL ? arena_format(arena, "%s. ", title) : "";
+        if (strlen(before) + strlen(text) > TITLE_BYTES)
+            text = failure_sentence(&brief, v, mark);
+        if (title != NULL && strlen(before) + strlen(text) > TITLE_BYTES)
+            break;
+        title = arena_format(arena, "%s%s", before, text);
+    }
+    return title;
 }
 
 const char *headline_joined(struct arena *arena, const struct headline *line)

@@ -4,6 +4,7 @@
 #define CONCLAVE_COMPARE_ANSWER_HEADLINES_H
 
 #include "analysis/compare/answer/marks.h"
+#include "analysis/compare/answer/naming.h"
 #include "scenarios/language/text/arena.h"
 
 #define HEADLINE_ENTRIES_MAX 5u /* the last one then stands for all further variants */
@@ -26,8 +27,14 @@ struct headlines {
 /* No lines unless a factor is a condition, and a cell has a failure or a star. Needs the verdict's
  * facts, factors and outcome. All texts live in the arena. */
 struct headlines headlines_find(struct arena *arena, const struct verdict *verdict);
-/* "raft with 0% to 10% loss; lease with 20% loss": who has the stars. NULL if there are none. */
-const char *headlines_of_stars(struct arena *arena, const struct verdict *verdict);
+/* "raft with 0% to 10% loss; lease with 20% loss": who has the stars. NULL if there are none.
+ * `naming` can be NULL. */
+const char *headlines_of_stars(struct arena *arena, const struct verdict *verdict,
+                               const struct naming *naming);
+/* For the title of a plot: a line for the worst failure, and the further lines that have room.
+ * NULL if no cell has a failure, or no factor is a condition. */
+const char *headlines_title(struct arena *arena, const struct verdict *verdict,
+                            const struct naming *naming);
 
 /* The entries of a line, with semicolons between them. */
 const char *headline_joined(struct arena *arena, const struct headline *line);

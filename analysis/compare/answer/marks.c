@@ -22,6 +22,16 @@ const struct mark_words mark_words[FAILURE_MARK_COUNT] = {
     [FAILURE_FLAPPING] = {NULL, "flapping", "flapping", SIGN_UNSTABLE},
 };
 
+static bool is_of_rates(const struct verdict *v, enum failure_mark mark)
+{
+    return mark == FAILURE_FALSE_FAILOVERS && v->has_rates;
+}
+
+const char *marks_heading(const struct verdict *v, enum failure_mark mark)
+{
+    return is_of_rates(v, mark) ? "too many " LABEL_FALSE_FAILOVERS : mark_words[mark].heading;
+}
+
 static uint64_t larger(uint64_t a, uint64_t b)
 {
     return a > b ? a : b;
@@ -132,10 +142,9 @@ static const char *list_marks(struct arena *arena, const struct verdict *v, char
             some_have |= among[i] && marks_runs(v, i, mark) > 0;
             all_have &= !among[i] || marks_runs(v, i, mark) > 0;
         }
-        if (some_have && mark == FAILURE_FALSE_FAILOVERS && v->has_rates)
-            nouns[count++] = "too many " LABEL_FALSE_FAILOVERS;
-        else if (some_have)
-            nouns[count++] = as_nouns ? mark_words[mark].noun : mark_words[mark].heading;
+        if (some_have)
+            nouns[count++] = as_nouns && !is_of_rates(v, mark) ? mark_words[mark].noun
+                                                               : marks_heading(v, mark);
         all_have_all &= all_have || !some_have;
     }
     return join_list(arena, nouns, count, all_have_all ? " and " : " or ");

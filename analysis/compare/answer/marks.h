@@ -37,6 +37,9 @@ struct mark_words {
 };
 extern const struct mark_words mark_words[FAILURE_MARK_COUNT];
 
+/* Its heading; but "too many false failovers" where rates decide. */
+const char *marks_heading(const struct verdict *verdict, enum failure_mark mark);
+
 /* In how many runs the group had this failure; 0 if in none. An objective fails in all. */
 uint64_t marks_runs(const struct verdict *verdict, uint32_t group, enum failure_mark mark);
 /* FAILURE_MARK_COUNT if the group has none. */

@@ -118,6 +118,20 @@ void tell_unsafe(const struct telling *t, bool says_why)
                     cures ? "safe" : "safer"));
 }
 
+static const char *not_safe_by_design(const struct telling *t, struct name_list out)
+{
+    return TEXT("%s %s not safe by design", telling_names(t, out), out.count == 1 ? "is" : "are");
+}
+
+const char *telling_out_by_design(const struct telling *t)
+{
+    struct name_list out = {};
+    for (uint32_t i = 0; i < t->groups->count; i++)
+        if (t->standings[i].out == OUT_DESIGN)
+            telling_add_name(t, &out, telling_name(t, i, false));
+    return out.count > 0 ? not_safe_by_design(t, out) : NULL;
+}
+
 static void tell_design_gap(const struct telling *t, bool needs_guard)
 {
     struct name_list out = {0};
@@ -132,8 +146,7 @@ static void tell_design_gap(const struct telling *t, bool needs_guard)
         can_fence |= needs_guard && !t->entrants[i].may_share_terms;
     }
     if (gap != NULL && t->verdict->outcome.condition_count > 1)
-        telling_add_detail(t, TEXT("%s %s not safe by design.", telling_names(t, out),
-                                   out.count == 1 ? "is" : "are"));
+        telling_add_detail(t, TEXT("%s.", not_safe_by_design(t, out)));
     else if (gap != NULL)
         telling_add_detail(t, TEXT("%s %s%s not safe by design: %s.", telling_names(t, out),
                                    has_shown_it ? "" : "showed no split brain here, but ",

@@ -329,7 +329,9 @@ static const char *condition_of(const struct telling *t, uint32_t group)
     const char *name = "";
     for (const struct factor *one = f->all; one != NULL && one < f->all + f->count; one++)
         if (!entrants_differ_by(one))
-            name = telling_join(t, name, ", ", factor_caption(one, one->of_group[group], t->arena));
+            name = telling_join(
+                t, name, ", ",
+                naming_words(t->naming, factor_caption(one, one->of_group[group], t->arena)));
     return name;
 }
 
@@ -379,7 +381,7 @@ static const char *about_open_cases(const struct telling *t, const char *said)
 static void tell_grid(const struct telling *t)
 {
     const struct outcome *o = &t->verdict->outcome;
-    const char *best = headlines_of_stars(t->arena, t->verdict);
+    const char *best = headlines_of_stars(t->arena, t->verdict, t->naming);
     if (best != NULL) {
         t->verdict->sentence = TEXT("Best of those that pass: %s.", best);
         const char *doubt = about_stars(t);
@@ -416,30 +418,65 @@ static bool counts_goals(const struct checks *c)
     return c->has_objectives || (c->expectation_count > 0 && failing > 0);
 }
 
-void sentences_answer(struct arena *arena, const struct run_groups *groups,
-                      const struct contenders *all, const struct table *table, struct verdict *v)
+/* Whether each condition has rivals, and a name. */
+static bool is_grid(const struct telling *t)
 {
-    const struct outcome *o = &v->outcome;
-    const struct telling telling = {arena, groups, all, table, v, v->entrants, o->standings};
-    const struct telling *t = &telling;
-    const bool is_grid = o->contest_count == o->condition_count && *condition_of(t, 0) != '\0';
-    if (v->obstacle != NULL)
-        tell_refusal(t, (struct refusal){v->obstacle, NULL});
-    else if (groups->count == 1)
+    const struct outcome *o = &t->verdict->outcome;
+    return o->contest_count == o->condition_count && *condition_of(t, 0) != '\0';
+}
+
+/* Sets the verdict's `sentence`, and adds the details that belong to it. */
+static void tell_outcome(const struct telling *t)
+{
+    const struct outcome *o = &t->verdict->outcome;
+    if (t->verdict->obstacle != NULL)
+        tell_refusal(t, (struct refusal){t->verdict->obstacle, NULL});
+    else if (t->groups->count == 1)
         tell_single(t);
     else if (o->choice != GROUP_NONE)
         tell_choice(t, o->choice);
     else if (o->condition_count == 1)
         tell_refusal(t, refusal_of(t, o->contests));
-    else if (is_grid)
+    else if (is_grid(t))
         tell_grid(t);
     else
         tell_refusal(t, (struct refusal){"the variants differ in their conditions",
                                          "To choose, vary a setting under equal conditions."});
+}
+
+const char *sentences_title(struct arena *arena, const struct run_groups *groups,
+                            const struct contenders *all, const struct table *table,
+                            const struct verdict *verdict, const struct naming *naming)
+{
+    struct verdict v = *verdict;
+    const struct telling telling
+        = {arena, groups, all, table, &v, v.entrants, v.outcome.standings, naming};
+    const struct telling *t = &telling;
+    if (v.obstacle == NULL && v.outcome.condition_count > 1) {
+        const char *problems = headlines_title(arena, &v, naming);
+        if (problems != NULL || !is_grid(t))
+            return problems;
+    }
+    v.detail_count = 0;
+    v.failover = NULL; /* the plot shows it */
+    tell_outcome(t);
+    const char *title = arena_text(arena, v.sentence, strlen(v.sentence) - strlen("."));
+    /* No mark shows this, and such a variant often has the least downtime. */
+    const char *out = v.obstacle == NULL ? telling_out_by_design(t) : NULL;
+    return out != NULL ? TEXT("%s; %s", title, out) : title;
+}
+
+void sentences_answer(struct arena *arena, const struct run_groups *groups,
+                      const struct contenders *all, const struct table *table, struct verdict *v)
+{
+    const struct outcome *o = &v->outcome;
+    const struct telling telling = {arena, groups, all, table, v, v->entrants, o->standings, NULL};
+    const struct telling *t = &telling;
+    tell_outcome(t);
     tell_version_of_rates(t);
     if (groups->count == 1)
         return;
-    if (o->choice == GROUP_NONE && (o->condition_count == 1 || is_grid))
+    if (o->choice == GROUP_NONE && (o->condition_count == 1 || is_grid(t)))
         tell_doubts_about_rates(t);
     bool all_are_unsafe = o->contest_count > 0;
     for (uint32_t i = 0; i < groups->count; i++)

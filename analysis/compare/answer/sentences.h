@@ -10,4 +10,9 @@ void sentences_answer(struct arena *arena, const struct run_groups *groups,
                       const struct contenders *all, const struct table *table,
                       struct verdict *verdict);
 
+/* See verdict_title(). */
+const char *sentences_title(struct arena *arena, const struct run_groups *groups,
+                            const struct contenders *all, const struct table *table,
+                            const struct verdict *verdict, const struct naming *naming);
+
 #endif

@@ -27,22 +27,25 @@ const char *telling_name(const struct telling *t, uint32_t group, bool with_time
     const struct factor *timeout = factors_find(f, t->verdict->timeout_key);
     const bool names_timeout = with_timeout && t->standings[group].varies;
     const char *subject = "", *settings = "";
+    if (t->naming != NULL && group == t->verdict->outcome.choice)
+        return t->naming->choice;
     for (const struct factor *one = f->all; one != NULL && one < f->all + f->count; one++) {
         const char *value = one->values[one->of_group[group]];
         if (!entrants_differ_by(one) || (one == timeout && !names_timeout))
             continue;
         if (one->is_setting && !factor_is_design(one))
-            settings = telling_join(t, settings, " and ", TEXT("%s=%s", one->key, value));
+            settings = telling_join(t, settings, " and ",
+                                    naming_words(t->naming, TEXT("%s=%s", one->key, value)));
         else
-            subject = telling_join(t, subject, ", ", value);
+            subject = telling_join(t, subject, ", ", naming_words(t->naming, value));
     }
     const char *name
         = telling_join(t, subject, strstr(subject, " with ") ? " and " : " with ", settings);
     if (*name != '\0')
         return name;
-    return timeout != NULL || *t->groups->groups[group].name == '\0'
-               ? t->groups->groups[group].texts[GROUP_ALGORITHM]
-               : t->groups->groups[group].name;
+    const struct run_group *own = &t->groups->groups[group];
+    const bool is_unnamed = timeout != NULL || *own->name == '\0';
+    return naming_words(t->naming, is_unnamed ? own->texts[GROUP_ALGORITHM] : own->name);
 }
 
 void telling_add_name(const struct telling *t, struct name_list *names, const char *name)

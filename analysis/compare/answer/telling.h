@@ -14,6 +14,7 @@ struct telling {
     struct verdict *verdict;
     const struct entrant *entrants;
     const struct standing *standings;
+    const struct naming *naming; /* for the title of a plot; else NULL */
 };
 
 struct refusal {
@@ -58,6 +59,8 @@ const char *telling_label(const struct telling *t, uint32_t group);
 const char *telling_design_gap(const struct telling *t, uint32_t group);
 /* Adds what remains unsafe with the choice. */
 void tell_risks_of_choice(const struct telling *t, uint32_t choice);
+/* "bully and lease are not safe by design", of those that lose by that; or NULL. */
+const char *telling_out_by_design(const struct telling *t);
 /* Adds which variants lose to one that is safe by design. */
 void tell_out_by_design(const struct telling *t);
 /* Adds which variants are unsafe and why, if `says_why`; and what would make them safe. */

@@ -112,6 +112,14 @@ bool verdict_judge(struct database *database, const struct run_groups *groups,
                    const struct contenders *all, const struct verdict_question *question,
                    struct arena *arena, struct verdict *verdict, struct failure *failure);
 
+/* The answer as the title of a plot: its first sentence without the full stop, and who is not safe
+ * by design. Over several conditions, it has the problems instead, if there are any. *title is NULL
+ * if there is neither a rival nor a problem. Needs several groups. False with *failure. */
+bool verdict_title(struct database *database, const struct run_groups *groups,
+                   const struct contenders *all, const struct verdict *verdict,
+                   const struct naming *naming, struct arena *arena, const char **title,
+                   struct failure *failure);
+
 /* For each group, whether it would have a star if this table's metric decided. */
 const bool *verdict_stars(struct arena *arena, const struct verdict *verdict,
                           const struct table *table);

@@ -54,7 +54,7 @@ enum panel_kind {
 struct board_panel {
     enum panel_kind kind;
     const char *title, *gloss;        /* the gloss follows the title; it can be "" */
-    const struct metric_info *metric; /* only of PANEL_METRIC */
+    const struct metric_info *metric; /* of PANEL_METRIC, and of a rate that the user named */
     struct board_cell *cells;         /* see board_cell() */
     const char *name;                 /* in the CSV */
     const char *problem;              /* its name follows "runs with" */

@@ -37,7 +37,7 @@ static bool names_curves(const struct board *b, const struct sheet *s)
     const double room = NAME_SHARE * s->width / (has_two_columns(b, s->width) ? 2 : 1);
     const bool has_one_row = b->facet_count == 1 || (b->facet_count <= 3 && s->width >= WIDE - 2);
     const bool has_few = b->series_heading == NULL && b->series_count <= BOARD_ENDS_MAX;
-    bool suits = has_one_row && has_few && b->joins_points;
+    bool suits = has_one_row && has_few && b->joins_points && b->panels->kind != PANEL_RATE;
     for (unsigned i = 0; suits && i < b->series_count; i++) {
         const bool has_end
             = cell_has_value(board_cell(b, b->panels, b->facet_count - 1, i, b->x_count - 1));

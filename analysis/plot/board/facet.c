@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/plot/board/layout.h"
+#include "analysis/plot/rates.h"
 
 #define FEW_POINTS 12u
 #define BAND_LINE 1.7   /* for each series without a leader */
@@ -11,7 +12,6 @@
 #define NAME_WIDTH 15.0 /* a longer name is cut */
 #define SIGN_ROOM 1.05  /* above the axes, if a point has a sign */
 #define NAMES_DODGE 0.6 /* of the distance of two names, for the points of all series */
-#define RATE_DODGE 0.07 /* of the x axis, for the whiskers of all series */
 #define EDGE_PIECES 16.0 /* of an edge of a band that runs through the whole panel */
 #define RATE_HEIGHT 7.0 /* the least one at which the periods do not touch */
 
@@ -31,37 +31,27 @@ bool facet_has_x(const struct board *b, double at)
     return place > -1e-6 && place < 1 + 1e-6;
 }
 
-/* Whiskers would hide each other, so their points stand side by side. */
+/* Above a name, the points stand side by side, because their whiskers would hide each other. */
 static double place_of(const struct facet *f, unsigned series, unsigned x)
 {
     const struct board *b = f->board;
     const double at = b->x.marks[x].at, offset = (series + 0.5) / b->series_count - 0.5;
-    if (!b->joins_points)
-        return at + NAMES_DODGE * offset;
-    if (f->panel->kind != PANEL_RATE || f->sheet->cells || !facet_has_x(b, at))
-        return at;
-    return ticks_value(&b->x, fmin(fmax(ticks_place(&b->x, at) + RATE_DODGE * offset, 0), 1));
+    return b->joins_points ? at : at + NAMES_DODGE * offset;
 }
 
-/* A rate of 0 lies at the first tick. */
-static double height_of(const struct facet *f, double value)
-{
-    return f->panel->kind == PANEL_RATE ? ruler_rate_at(&f->y, value) : value;
-}
-
-/* Any other logarithmic axis has no place for 0. */
+/* A logarithmic axis has no place for 0. */
 static bool has_place(const struct facet *f, unsigned series, unsigned x)
 {
     const struct board_cell *cell = cell_at(f, series, x);
     const bool has_x = f->board->x.marks[x].at > 0 || !f->board->x.logarithmic;
-    const bool has_y = height_of(f, cell->value) > 0 || !f->panel->is_logarithmic;
+    const bool has_y = cell->value > 0 || !f->panel->is_logarithmic;
     return cell_has_value(cell) && has_x && has_y;
 }
 
 bool facet_point(const struct facet *f, unsigned series, unsigned x, struct spot *spot)
 {
     const double at = place_of(f, series, x);
-    const double value = height_of(f, cell_at(f, series, x)->value);
+    const double value = cell_at(f, series, x)->value;
     *spot = (struct spot){
         x_of(f, at), f->area.bottom - ruler_place(&f->y, value) * (f->area.bottom - f->area.top)};
     return has_place(f, series, x) && facet_has_x(f->board, at) && ruler_holds(&f->y, value);
@@ -197,6 +187,15 @@ double facet_x_height(const struct board *b, const struct sheet *s, double lengt
     return s->cells ? (lines + 1) * SHEET_LINE : 1.5 * lines + 0.3;
 }
 
+/* For gnuplot's own ticks. */
+static struct phrase x_format(const struct board *b)
+{
+    if (!b->x.has_units)
+        return phrase_format("%%g");
+    const double last = b->x.marks[b->x_count - 1].at / b->x.factor;
+    return phrase_format("%%g %s", caption_unit(b->x.unit, last).name);
+}
+
 static void write_axes(const struct facet *f)
 {
     const struct board *b = f->board;
@@ -206,7 +205,7 @@ static void write_axes(const struct facet *f)
     pen_ticks(s, 'x', ticks.all, ticks.count, f->names_x);
     pen_ticks(s, 'y', f->y.ticks, f->y.count, f->names_y);
     if (b->x.kind != MARKS_NAMES)
-        pen_free_ticks(s, 'x', ticks.count, b->x.logarithmic, f->names_x ? "%g" : "");
+        pen_free_ticks(s, 'x', ticks.count, b->x.logarithmic, f->names_x ? x_format(b).text : "");
     if (f->panel->kind != PANEL_RATE)
         pen_free_ticks(s, 'y', f->y.count, f->y.is_logarithmic,
                        f->names_y ? pen_format(f->panel) : "");
@@ -228,15 +227,9 @@ static void write_axes(const struct facet *f)
     const double limit = cell_at(f, 0, 0)->limit;
     if (f->panel->kind != PANEL_RATE || s->cells || !ruler_holds(&f->y, limit))
         return;
-    fprintf(s->out,
-            "set object rectangle from graph 0, first %.9g to graph 1, graph 1 behind fillstyle "
-            "transparent solid 0.08 noborder fillcolor rgb needless_colour\n",
-            limit);
-    if (!f->names_y)
-        return;
-    pen_only_if(s, phrase_format("GPVAL_Y_MAX > %.9g", limit));
-    pen_text_at(s, phrase_format("graph 1, graph 1 offset -0.5, -0.6"), "too many",
-                colour_mix(colours[COLOUR_SPURIOUS].fill, -0.25).text, TYPE_RIGHT);
+    fprintf(s->out, "if (has_y(%.9g)) {\n", limit);
+    rates_write_excess(s->out, 'y', limit, f->names_y);
+    fputs("}\n", s->out);
 }
 
 /* ---- Data ------------------------------------------------------------------------------------ */
@@ -244,8 +237,8 @@ static void write_axes(const struct facet *f)
 /* A logarithmic axis has no place for an end at or below 0. */
 static double low_end(const struct facet *f, const struct board_cell *cell)
 {
-    const double least = f->panel->is_logarithmic ? f->y.from / 1e3 : -(double) INFINITY;
-    return fmax(height_of(f, cell->low), least);
+    const double far_below = fmin(f->y.from, cell->value) / 1e3;
+    return f->panel->is_logarithmic ? fmax(cell->low, far_below) : cell->low;
 }
 
 /* A line would suggest a value where the runs have none, so such a point leaves a gap. False: the
@@ -259,18 +252,13 @@ static bool write_points(const struct facet *f, unsigned series)
         const struct board_cell *cell = cell_at(f, series, x);
         has_points |= has_place(f, series, x);
         if (has_place(f, series, x))
-            fprintf(out, "%.9g %.9g %.9g %.9g\n", place_of(f, series, x),
-                    height_of(f, cell->value), low_end(f, cell), height_of(f, cell->high));
+            fprintf(out, "%.9g %.9g %.9g %.9g\n", place_of(f, series, x), cell->value,
+                    low_end(f, cell), cell->high);
         else if (cell->state != CELL_ABSENT)
             fputc('\n', out);
     }
     fputs("END_OF_DATA\n", out);
     return has_points;
-}
-
-static bool has_whiskers(const struct facet *f)
-{
-    return !f->board->joins_points || f->panel->kind == PANEL_RATE;
 }
 
 /* Continues a polygon from its corner *at. When gnuplot clips a long edge in a PNG or a PDF, an
@@ -333,14 +321,6 @@ static void plot_title(const struct facet *f, const char *name)
     sheet_quote(f->sheet, (struct line){name, strlen(name)});
 }
 
-static bool has_positive(const struct facet *f, unsigned series)
-{
-    for (unsigned x = 0; x < f->board->x_count; x++)
-        if (cell_at(f, series, x)->value > 0)
-            return true;
-    return false;
-}
-
 static void plot_series(const struct facet *f, unsigned series)
 {
     const struct board *b = f->board;
@@ -349,13 +329,8 @@ static void plot_series(const struct facet *f, unsigned series)
     bool is_unsafe = false;
     for (unsigned x = 0; x < b->x_count; x++)
         is_unsafe |= b->hazards[board_index(b, f->index, series, x)].name != NULL;
-    /* The lowest tick is no value of the scale, so no line leads there. */
-    const bool is_rate = f->panel->kind == PANEL_RATE;
-    const struct phrase of_rates
-        = phrase_format(" using 1:($2 > %.9g ? $2 : NaN)", 1.001 * f->y.ticks->at);
-    if (b->joins_points && (!is_rate || has_positive(f, series)))
-        fprintf(f->sheet->out, ", \\\n    $curve%u%s with lines %s", series + 1,
-                is_rate ? of_rates.text : "",
+    if (b->joins_points)
+        fprintf(f->sheet->out, ", \\\n    $curve%u with lines %s", series + 1,
                 f->sheet->cells && is_unsafe ? "linetype 0" : pen_stroke(colour, is_unsafe).text);
     if (f->names_curves && *labels_name(f, series) != '\0')
         plot_title(f, labels_name(f, series));
@@ -401,7 +376,7 @@ static void write_marks(const struct facet *f)
         struct spot spot;
         if (board_index(b, f->index, series, x) != b->choice || !facet_point(f, series, x, &spot))
             continue;
-        write_mark(f, place_of(f, series, x), height_of(f, cell_at(f, series, x)->value),
+        write_mark(f, place_of(f, series, x), cell_at(f, series, x)->value,
                    f->sheet->cells ? "[*]" : "");
         fprintf(out, "center front %s\n",
                 f->sheet->cells ? "" : "point pointtype 6 pointsize 2 * dot linecolor rgb black");
@@ -421,10 +396,10 @@ static void write_plot(const struct facet *f)
     fprintf(f->sheet->out, "# %s: x, value, low, high\n", f->panel->name);
     for (unsigned i = 0; i < b->series_count; i++)
         has_points[i] = write_points(f, i);
-    for (unsigned i = 0; !f->sheet->cells && !has_whiskers(f) && i < b->series_count; i++)
+    for (unsigned i = 0; !f->sheet->cells && b->joins_points && i < b->series_count; i++)
         write_intervals(f, i);
     pen_begin_plot(f->sheet);
-    for (unsigned i = 0; !f->sheet->cells && has_whiskers(f) && i < b->series_count; i++)
+    for (unsigned i = 0; !f->sheet->cells && !b->joins_points && i < b->series_count; i++)
         if (has_points[i])
             plot_whiskers(f, i);
     plot_references(f);

@@ -7,6 +7,7 @@
 #include "analysis/compare/answer/verdict.h"
 #include "analysis/plot/board/reading.h"
 #include "analysis/plot/colours.h"
+#include "analysis/plot/rates.h"
 #include "analysis/rate/words.h"
 
 /* Besides the marks of the tables. */
@@ -49,7 +50,8 @@ void failures_find_hazards(const struct board_reading *r)
     for (unsigned at = 0; at < board_cell_count(b); at++) {
         all[at].name = caveats_hazard(r->chart, r->caveats[at]);
         all[at].is_worse = r->caveats[at].violation;
-        all[at].text = chart_words(r->chart, "%s", measure_time(all[at].time, false, 1).text);
+        all[at].text = chart_words(r->chart, "%s",
+                                   metric_value_text(UNIT_SECONDS, all[at].time, false).text);
     }
     b->hazards = all;
     name_unsafe_series(r);
@@ -143,7 +145,8 @@ static struct board_cell share_cell(const struct board_reading *r, unsigned kind
         return cell;
     }
     const struct estimate share = estimate_share(t.hits, c->runs, Z_95);
-    const bool all_agree = t.hits == 0 || t.hits == c->runs; /* as in the tables */
+    /* A row has its count instead, but a band must not shrink to nothing. */
+    const bool all_agree = (t.hits == 0 || t.hits == c->runs) && !r->board->has_curves;
     cell.state = CELL_VALUE;
     cell.runs = c->runs;
     cell.value = (double) t.hits / c->runs;
@@ -181,6 +184,7 @@ static unsigned count_problem(const struct board_reading *r, unsigned kind, stru
         = board_words(chart, kind == ENDED_EARLY ? "an early end" : mark_words[kind].noun);
     p->is_unsafe = kind != ENDED_EARLY && mark_words[kind].sign == SIGN_UNSAFE;
     p->is_minor = !p->is_unsafe;
+    p->has_rates = kind == FAILURE_FALSE_FAILOVERS && failures_have_rates(r);
     p->panel = (struct board_panel){
         PANEL_SHARE,
         chart_words(chart, "Runs with %s", noun),
@@ -198,7 +202,8 @@ static unsigned count_problem(const struct board_reading *r, unsigned kind, stru
         *cell = share_cell(r, kind, tallies[at], &r->caveats[at]);
         if (tallies[at].hits > 0 && p->panel.size_name != NULL)
             cell->size = tallies[at].size / tallies[at].hits;
-        if (cell->value > MINOR_SHARE && b->panels->cells[at].state != CELL_NO_LEADER)
+        const bool has_rate = p->has_rates && rates_find(r->plan->runs, &r->caveats[at]) != NULL;
+        if (cell->value > MINOR_SHARE && b->panels->cells[at].state != CELL_NO_LEADER && !has_rate)
             p->is_minor = false;
         cells += tallies[at].hits > 0;
     }
@@ -244,45 +249,75 @@ void failures_count(struct board_reading *r)
 
 /* ---- The rate of false failovers ------------------------------------------------------------- */
 
-static void take_rate(const struct board_reading *r, struct board_cell *cell, struct rate rate,
-                      struct rate_limit limit)
+bool failures_have_rates(const struct board_reading *r)
 {
-    cell->state = CELL_VALUE;
-    cell->runs = (unsigned) rate.runs;
-    cell->value = rate.per_day.value;
-    cell->low = rate.per_day.low;
-    cell->high = rate.per_day.high;
-    cell->has_interval = rate_has_upper_end(&rate);
-    rate.worst_leader[0] = '\0'; /* a label has no room for it */
-    if (!rate_is_below_display(&rate, limit) || !r->board->has_curves)
-        cell->text = chart_words(r->chart, "%s", rate_words(&rate, limit).text);
+    return !r->board->divides_variants && rates_exist(r->plan->runs->verdict);
 }
 
-struct board_panel failures_rates(const struct board_reading *r, const struct verdict *v)
+static void take_rate(const struct board_reading *r, struct board_cell *cell,
+                      const struct rate *rate, struct rate_limit own)
 {
+    cell->state = CELL_VALUE;
+    cell->runs = (unsigned) rate->runs;
+    cell->value = rate->per_day.value;
+    cell->low = rate->per_day.low;
+    cell->high = rate->per_day.high;
+    cell->has_interval = rate_has_upper_end(rate);
+    cell->fails = own.is_objective && rate_is_clearly_too_high(rate, own);
+    cell->text
+        = chart_words(r->chart, "%s%s", rate_cell(rate, rates_unit(r->plan->runs->verdict)).text,
+                      cell->fails ? " FAIL" : "");
+    if (!rate_has_hits(rate) && r->board->has_curves)
+        chart_caution(r->chart,
+                      board_words(r->chart, "A curve ends where no false failover was found"));
+}
+
+static unsigned count_runs_with_false_failovers(const struct board_reading *r, unsigned at)
+{
+    unsigned count = 0;
+    for (unsigned i = 0; i < r->plan->runs->count; i++)
+        count += r->places[i] == at && size_in_run(r, i, FAILURE_FALSE_FAILOVERS) > 0;
+    return count;
+}
+
+struct board_panel failures_rates(const struct board_reading *r)
+{
+    const struct verdict *v = r->plan->runs->verdict;
     const unsigned count = board_cell_count(r->board);
     struct board_panel panel = {PANEL_RATE,
                                 board_words(r->chart, "False failovers"),
                                 "estimated, 95\u00a0% CI",
                                 .cells = arena_array(&r->chart->arena, count, sizeof *panel.cells),
-                                .name = "false failovers per day",
+                                .name = RATES_NAME,
                                 .is_logarithmic = true,
-                                .period_days = v->checks.objectives[0].rate_limit.period_days};
+                                .period_days = rates_unit(v).period_days};
+    unsigned unknown = 0, affected = 0;
     for (unsigned at = 0; at < count; at++) {
         struct board_cell *cell = &panel.cells[at];
+        const struct caveats *c = &r->caveats[at];
         *cell = absent_cell;
-        if (r->caveats[at].runs == 0)
+        if (c->runs == 0)
             continue;
-        const uint32_t group = r->caveats[at].run->group;
-        const struct rate *rate = &v->facts[group].rate;
+        const struct rate_limit limit = v->checks.objectives[c->run->group].rate_limit;
+        const struct rate *rate = rates_find(r->plan->runs, c);
+        cell->limit = limit.per_day;
+        cell->limit_style = RATES_LIMIT_STYLE;
+        if (rate != NULL) {
+            take_rate(r, cell, rate, limit);
+            continue;
+        }
+        const unsigned hits = count_runs_with_false_failovers(r, at);
         cell->state = CELL_EMPTY;
-        cell->limit = v->checks.objectives[group].rate_limit.per_day;
-        cell->limit_style = "linecolor rgb needless_colour linewidth 1 dashtype solid";
-        if (!(rate_is_known(rate) || rate->is_undisturbed) || caveats_never_led(r->caveats[at]))
-            continue;
-        if (rate_has_value(rate))
-            take_rate(r, cell, *rate, v->checks.objectives[0].rate_limit);
+        cell->text = hits > 0 ? chart_words(r->chart, "in %u of %u runs", hits, c->runs)
+                              : caveats_absence(r->chart, *c, RATES_NO_ESTIMATE);
+        unknown += !caveats_never_led(*c);
+        affected += hits > 0;
     }
-    chart_note(r->chart, "The rate of false failovers is an estimate from further runs.");
+    if (unknown > 0 && r->board->has_curves)
+        chart_caution(r->chart,
+                      chart_words(r->chart,
+                                  "No estimate for %s; the runs of %u had false failovers",
+                                  phrase_counted(unknown, "point").text, affected));
+    chart_note(r->chart, RATES_NOTE);
     return panel;
 }

@@ -165,24 +165,15 @@ static void write_signs(const struct facet *f, unsigned x)
 
 /* ---- The choice ------------------------------------------------------------------------------ */
 
-static bool has_whisker(const struct facet *f, struct area box)
-{
-    const struct board *b = f->board;
-    struct spot at;
-    for (unsigned i = 0; f->panel->kind == PANEL_RATE && i < b->series_count * b->x_count; i++)
-        if (facet_point(f, i / b->x_count, i % b->x_count, &at) && at.x > box.left - 0.3
-            && at.x < box.right + 0.3)
-            return true;
-    return false;
-}
-
-/* Whether the box lies within the axes, and no curve or whisker passes through it. */
+/* Whether the box lies within the axes, and no curve passes through it. */
 static bool is_free(const struct facet *f, struct area box)
 {
     for (unsigned series = 0; series < f->board->series_count; series++)
         for (unsigned x = 1; x < f->board->x_count; x++) {
             struct spot from, to;
-            if (!facet_point(f, series, x - 1, &from) || !facet_point(f, series, x, &to))
+            (void) facet_point(f, series, x - 1, &from); /* a line can leave the axes */
+            (void) facet_point(f, series, x, &to);
+            if (!isfinite(from.x + from.y + to.x + to.y))
                 continue;
             const double slope = (to.y - from.y) / (to.x - from.x);
             const double enters = from.y + slope * (fmax(box.left, from.x) - from.x);
@@ -193,18 +184,21 @@ static bool is_free(const struct facet *f, struct area box)
         }
     const struct area a = f->area;
     const bool fits_width = box.left > a.left && box.right < a.right;
-    return fits_width && box.top > a.top - SHEET_LINE && box.bottom < a.bottom
-           && !has_whisker(f, box);
+    return fits_width && box.top > a.top - SHEET_LINE && box.bottom < a.bottom;
 }
 
-/* At the first free corner of its point, if there is room. */
+/* At the first free corner of its point, if there is room. A rate below the axis has no point, and
+ * its words stand at the bottom. */
 static void write_value(const struct facet *f, unsigned series, unsigned x)
 {
     const char *text = cell_at(f, series, x)->text;
     const double width = pen_width(f->sheet, text, TYPE_BOLD), near = 0.7, far = near + SHEET_LINE;
     struct spot at;
-    if (f->sheet->cells || !facet_point(f, series, x, &at))
+    const bool is_below = f->panel->kind == PANEL_RATE && cell_at(f, series, x)->value < f->y.from;
+    const bool has_point = facet_point(f, series, x, &at);
+    if (f->sheet->cells || (!has_point && !is_below))
         return;
+    at.y = fmin(at.y, f->area.bottom);
     const struct area corners[] = {{at.x - width - near, at.y - far, at.x - near, at.y - near},
                                    {at.x + near, at.y + near, at.x + near + width, at.y + far},
                                    {at.x + near, at.y - far, at.x + near + width, at.y - near},

@@ -17,7 +17,6 @@ static const struct {
     {"downtime.total", "Downtime", "the time without a usable leader"},
     {"write_outage.total", "Write outage", "the time in which writes fail"},
     {"failover_time.mean", "Failover time", "from one leader to the next"},
-    {"availability", "Availability", "the share of the time with a usable leader, with start-up"},
     {"messages_per_reelection", "Messages per re-election", "without heartbeats"},
     {"messages_per_second", "Messages per second", "of all nodes"},
     {"election_messages", "Election messages", "of the whole run, without heartbeats"},
@@ -69,22 +68,9 @@ static void give_heading(struct chart *chart, struct board_panel *panel)
 
 /* ---- Cells ----------------------------------------------------------------------------------- */
 
-struct phrase measure_time(double seconds, bool is_bound, double longest)
-{
-    if (longest >= 1 && seconds >= 0.1 && seconds < 1)
-        return phrase_format("%s%.3g s", is_bound ? "≥ " : "", seconds);
-    return metric_value_text(UNIT_SECONDS, seconds, is_bound);
-}
-
 static struct phrase value_words(const struct table *t, const struct table_row *row)
 {
-    const enum metric_unit unit = t->metric->unit;
-    double longest = 0;
-    for (size_t i = 0; i < t->count; i++)
-        longest = fmax(longest, t->rows[i].estimate);
-    if (unit == UNIT_SECONDS)
-        return measure_time(row->estimate, row->at_least, longest);
-    if (unit == UNIT_RATIO)
+    if (t->metric->unit == UNIT_SECONDS || t->metric->unit == UNIT_RATIO)
         return table_value_text(t, row);
     return phrase_format("%s%s", row->at_least ? "≥ " : "", phrase_rough(row->estimate).text);
 }

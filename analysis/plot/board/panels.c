@@ -5,8 +5,9 @@
 #include <string.h>
 
 #include "analysis/compare/answer/facts.h"
+#include "analysis/compare/answer/marks.h"
 #include "analysis/plot/board/reading.h"
-#include "analysis/rate/words.h"
+#include "analysis/plot/rates.h"
 
 #define USUAL_PANELS 2u
 #define DIFFERENCE 1.5 /* a smaller ratio is not worth a panel */
@@ -89,6 +90,15 @@ static bool has_metric(const struct board *b, uint32_t metric)
     return false;
 }
 
+static void add_rates(const struct board_reading *r)
+{
+    struct board *b = r->board;
+    for (unsigned i = 0; i < b->panel_count; i++)
+        if (b->panels[i].kind == PANEL_RATE)
+            return;
+    b->panels[b->panel_count++] = failures_rates(r);
+}
+
 /* False with r->failure. */
 static bool add_if(const struct board_reading *r, uint32_t metric, panel_test *test)
 {
@@ -96,6 +106,13 @@ static bool add_if(const struct board_reading *r, uint32_t metric, panel_test *t
     const bool is_repeated = r->plan->metric_count == 0 && has_metric(r->board, metric);
     if (is_repeated || r->board->panel_count >= PLOT_METRICS_MAX)
         return true;
+    if (rates_are_about(&metric_infos[metric]) && failures_have_rates(r)) {
+        const unsigned at = r->board->panel_count;
+        add_rates(r);
+        if (r->plan->metric_count > 0 && r->board->panel_count > at) /* so it takes a range */
+            r->board->panels[at].metric = &metric_infos[metric];
+        return true;
+    }
     const bool good = measure_read(r, metric, &p);
     if (good && test(r, &p))
         measure_add(r, &p);
@@ -117,16 +134,14 @@ static bool has_room(const struct board *b)
     return b->panel_count < USUAL_PANELS && !b->is_bare;
 }
 
-/* The verdict judges whole variants, so a part of one has no rate. Rates that are all too low to
- * show decide nothing. */
+/* Rates that are all too low to show decide nothing. If only some variants have one, it matters
+ * only if it is too high. */
 static bool shows_rates(const struct board_reading *r)
 {
     const struct verdict *v = r->plan->runs->verdict;
-    if (r->board->divides_variants || !v->has_rates)
-        return false;
-    for (uint32_t i = 0; i < v->count; i++)
-        if (rate_has_hits(&v->facts[i].rate)
-            && !rate_is_below_display(&v->facts[i].rate, v->checks.objectives[0].rate_limit))
+    for (uint32_t i = 0; i < v->count && failures_have_rates(r); i++)
+        if (v->facts[i].shows_rate && rates_have_number(v, &v->facts[i].rate)
+            && (v->has_rates || marks_runs(v, i, FAILURE_FALSE_FAILOVERS) > 0))
             return true;
     return false;
 }
@@ -150,7 +165,7 @@ static bool add_main(struct board_reading *r)
         good = add_if(r, r->plan->metrics[i], always);
     if (r->plan->metric_count > 0)
         return good;
-    if (shows_rates(r) && r->board->choice != UINT_MAX)
+    if (shows_rates(r) && r->plan->runs->verdict->has_rates && r->board->choice != UINT_MAX)
         good = add_if(r, metric_of("failover_time.p50"), has_all_values);
     if (good && r->board->panel_count > 0)
         return read_outages(r);
@@ -190,7 +205,9 @@ static bool add_worst_problem(const struct board_reading *r)
     for (const struct board_problem *p = r->problems; p < r->problems + r->problem_count; p++) {
         if (p->is_minor)
             continue;
-        if (has_room(b) && (b->has_curves || !p->is_unsafe))
+        if (has_room(b) && p->has_rates)
+            add_rates(r);
+        else if (has_room(b) && (b->has_curves || !p->is_unsafe))
             b->panels[b->panel_count++] = p->panel;
         return true;
     }
@@ -203,7 +220,7 @@ static bool add_second(const struct board_reading *r)
     struct board *b = r->board;
     const bool is_default = r->plan->metric_count == 0;
     if (has_room(b) && shows_rates(r))
-        b->panels[b->panel_count++] = failures_rates(r, r->plan->runs->verdict);
+        add_rates(r);
     if (is_default && !add_objective(r, true))
         return false;
     if (add_worst_problem(r) || !is_default)

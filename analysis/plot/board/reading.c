@@ -8,6 +8,7 @@
 #include "analysis/compare/answer/verdict.h"
 #include "analysis/plot/board/layout.h"
 #include "analysis/plot/legend.h"
+#include "analysis/rate/words.h"
 #include "analysis/variants/short_names.h"
 #include "scenarios/language/text/ascii.h"
 #include "sim/observe/metric_traits.h"
@@ -246,6 +247,12 @@ static enum chart_log wish_for(const struct board_reading *r, enum overlay_colum
     return wishes_log(r->request, axis, shows_power ? LOG_YES : LOG_AUTOMATIC);
 }
 
+static bool has_wide_x(const struct board_plan *plan)
+{
+    const struct extent e = axis_extent(&plan->x);
+    return e.most > CURVE_SPAN * e.least;
+}
+
 static void choose_scale(const struct board_reading *r, struct board_panel *p)
 {
     const struct board *b = r->board;
@@ -254,7 +261,9 @@ static void choose_scale(const struct board_reading *r, struct board_panel *p)
         extent_add(&values, p->cells[at].value, NAN, NAN);
     e.least_finished = b->has_curves ? values.least_finished : 0; /* small rows have numbers */
     p->has_guides = has_guides(r, p);
-    const bool is_steep = b->has_curves && values.most > CURVE_SPAN * values.least;
+    /* Over a linear axis of times, a logarithmic one would bend a straight line. */
+    const bool may_bend = r->plan->x.kind == VALUES_DURATIONS && !has_wide_x(r->plan);
+    const bool is_steep = b->has_curves && !may_bend && values.most > CURVE_SPAN * values.least;
     const enum chart_log wish = wish_for(r, b->has_curves ? OVERLAY_Y : OVERLAY_X,
                                          (p->has_guides || is_steep) && e.least > 0);
     p->is_logarithmic = scale_choose_logarithmic(r->chart, &e, p->title, wish);
@@ -279,22 +288,16 @@ static double timeout_on_x(const struct board_plan *plan)
     return timeout > plan->x.at[0] && timeout < plan->x.at[plan->x.count - 1] ? timeout : 0;
 }
 
-/* The ratio of the largest step to the smallest one. */
-static double unevenness(const struct axis *x, bool is_logarithmic)
+/* "1 s" and "2 s", as on the other axis. The facets of a grid have no room for that. */
+static void put_units_on_marks(const struct board_reading *r)
 {
-    double least = INFINITY, most = 0;
-    for (unsigned i = 1; i < x->count; i++) {
-        const double step = is_logarithmic ? log(x->at[i] / x->at[i - 1]) : x->at[i] - x->at[i - 1];
-        least = fmin(least, step);
-        most = fmax(most, step);
-    }
-    return most / least;
-}
-
-/* Such as timeouts that double. */
-static bool grows_by_factors(const struct axis *x)
-{
-    return x->at[0] > 0 && unevenness(x, true) < unevenness(x, false);
+    const struct axis *x = &r->plan->x;
+    struct chart_axis *axis = &r->board->x;
+    const char *unit = caption_unit(UNIT_SECONDS, x->at[x->count - 1]).name;
+    axis->label = axis_caption(x, &r->chart->arena);
+    axis->has_units = true;
+    for (struct chart_mark *m = axis->marks; m < axis->marks + axis->mark_count; m++)
+        m->text = m->at > 0 ? chart_words(r->chart, "%s %s", m->text, unit) : m->text;
 }
 
 /* A power of x is a straight line only if both axes are logarithmic. */
@@ -303,12 +306,13 @@ static void make_x_axis(const struct board_reading *r)
     struct board *b = r->board;
     const struct board_plan *plan = r->plan;
     const struct extent e = axis_extent(&plan->x);
-    const bool has_times = plan->x.kind == VALUES_DURATIONS
-                           || (plan->shows_timeouts && plan->x.kind < VALUES_RANGES);
-    bool shows_power = has_times && grows_by_factors(&plan->x);
-    for (unsigned i = 0; i < b->panel_count; i++)
-        shows_power |= b->panels[i].is_logarithmic && b->panels[i].metric != NULL && e.least > 0;
-    b->x = axis_to_scale(&plan->x, r->chart, wish_for(r, OVERLAY_X, shows_power));
+    bool shows_power = false;
+    for (const struct board_panel *p = b->panels; p < b->panels + b->panel_count; p++)
+        shows_power
+            |= p->kind == PANEL_METRIC && p->is_logarithmic && (has_wide_x(plan) || p->has_guides);
+    b->x = axis_to_scale(&plan->x, r->chart, wish_for(r, OVERLAY_X, shows_power && e.least > 0));
+    if (plan->x.kind == VALUES_DURATIONS && b->facet_count == 1 && r->request->x_label == NULL)
+        put_units_on_marks(r);
     if (b->x.kind == MARKS_VALUES && b->x_count > LABELLED_MAX)
         b->x.kind = MARKS_ROUND;
     if (b->panels->has_guides)
@@ -406,6 +410,32 @@ static unsigned find_choice(const struct board_reading *r)
     return UINT_MAX;
 }
 
+static void note_choice(const struct board_reading *r)
+{
+    const struct verdict *v = r->plan->verdict;
+    if (r->board->choice == UINT_MAX)
+        return;
+    if (r->board->has_curves)
+        chart_note(r->chart, "A ring marks the choice.");
+    const uint32_t choice = v->outcome.choice;
+    if (r->plan->shows_timeouts && v->too_short != GROUP_NONE && v->too_short != choice)
+        chart_note(r->chart, "It has the shortest timeout with estimated false failovers below %s.",
+                   rate_limit_words(v->checks.objectives[choice].rate_limit).text);
+}
+
+/* "Downtime by algorithm and packet loss" */
+static const char *describe(const struct board_reading *r)
+{
+    const struct factors *f = &r->plan->factors;
+    const char *text = r->board->panels->title;
+    for (unsigned i = 0; i < f->count; i++) {
+        const char *joint = i + 1 < f->count ? ", " : " and ";
+        text = arena_format(&r->chart->arena, "%s%s%s", text, i == 0 ? " by " : joint,
+                            names_of_factor(r->chart, r->plan->runs, f->all[i].key));
+    }
+    return text;
+}
+
 bool board_read(struct database *database, struct board_plan *plan,
                 const struct plot_request *request, struct chart *chart, struct failure *failure)
 {
@@ -441,10 +471,11 @@ bool board_read(struct database *database, struct board_plan *plan,
     if (plan->metric_count == 0 && is_empty(b))
         return chart_empty(chart, "no run has a headline metric");
     goals_tell_missed(&r);
-    title_choose(&r);
+    chart->subject = describe(&r);
+    note_choice(&r);
     b->shows_untested = shows_untested(&r);
     for (struct board_panel *p = b->panels; p < b->panels + b->panel_count; p++)
-        if (p->metric != NULL)
+        if (p->kind == PANEL_METRIC)
             choose_scale(&r, p);
     if (b->has_curves)
         make_x_axis(&r);

@@ -15,6 +15,7 @@ struct board_problem {
     struct board_panel panel; /* the share of each cell's runs that had it */
     bool is_unsafe;
     bool is_minor; /* it is rare and not unsafe, or a cell already says "no leader" */
+    bool has_rates; /* the panel of the estimated rates replaces this one */
 };
 
 struct board_reading {
@@ -42,9 +43,6 @@ struct board_panel measure_values(const struct board_reading *r, const struct po
 /* Appends the panel of such points, with its notes. */
 struct board_panel *measure_add(const struct board_reading *r, const struct points *p);
 
-/* A time in the unit of the panel's longest one. */
-struct phrase measure_time(double seconds, bool is_bound, double longest);
-
 /* A text of ours in the system's words, which lives in the chart. */
 const char *board_words(struct chart *chart, const char *text);
 
@@ -54,8 +52,9 @@ void failures_find_hazards(const struct board_reading *r);
 void failures_blame_designs(const struct board_reading *r);
 /* Sets r->problems, and counts them in the notes. The board's first panel must be there. */
 void failures_count(struct board_reading *r);
-/* The estimated rate of false failovers, for a verdict that has it. */
-struct board_panel failures_rates(const struct board_reading *r, const struct verdict *verdict);
+/* Whether estimated rates replace the counts of false failovers; and the panel of these rates. */
+bool failures_have_rates(const struct board_reading *r);
+struct board_panel failures_rates(const struct board_reading *r);
 
 /* faults.c: names each block by what happens in it, if that is one failure of --each-fault.
  * False with r->failure. */
@@ -64,9 +63,6 @@ bool faults_describe_blocks(const struct board_reading *r);
 /* goals.c: names the missed goals in the notes, and warns of a failure that none of the chosen
  * panels shows. */
 void goals_tell_missed(const struct board_reading *r);
-
-/* title.c: gives the finished board its title, which states the choice if there is one. */
-void title_choose(const struct board_reading *r);
 
 /* csv.c: writes the values of the finished board into the chart's CSV. */
 void board_write_csv(const struct board_reading *r);

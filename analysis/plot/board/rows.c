@@ -20,6 +20,7 @@
 #define CLOSE_AIR 0.3    /* between more than FEW_ROWS rows */
 #define BLOCK_GAP 0.45   /* of the pitch of close rows */
 #define NEAR_LIMIT 0.5   /* of a limit; close rows have no room for a gap in its line */
+static constexpr double LIMIT_ROOM = 10; /* lengthens an axis of rates, for the name of its limit */
 
 struct column { /* of a panel */
     const struct board_panel *panel;
@@ -46,6 +47,7 @@ struct bar {
     double end;           /* with the time of split brain */
     double reach;         /* where the texts begin */
     struct phrase hazard; /* in red, after the value */
+    bool has_mark;        /* a rate that the tables give only as a bound has none */
 };
 
 /* In a block with more than two such red bars, the first one has the name for all. */
@@ -76,7 +78,9 @@ static struct bar bar_of(const struct board *b, const struct board_panel *p, uns
     } else if (p == b->panels && hazard->name != NULL) {
         bar.hazard = phrase_format("+ %s", hazard->name);
     }
-    bar.reach = fmax(bar.end, bar.cell->high);
+    const bool lacks_point = p->kind == PANEL_RATE && bar.end < rate_display_floor(bar.cell->limit);
+    bar.has_mark = cell_has_value(bar.cell) && !lacks_point;
+    bar.reach = lacks_point ? 0 : fmax(bar.end, bar.cell->high);
     if (bar.reach > NEAR_LIMIT * bar.cell->limit && board_cell_count(b) > FEW_ROWS)
         bar.reach = fmax(bar.reach, bar.cell->limit);
     return bar;
@@ -155,15 +159,9 @@ double rows_usual_width(const struct board *b)
     return fmax(width, USUAL_WIDTH);
 }
 
-/* A rate of 0 lies at the first tick. */
-static double drawn_value(const struct column *c, double value)
-{
-    return c->panel->kind == PANEL_RATE ? ruler_rate_at(&c->ruler, value) : value;
-}
-
 static double place_of(const struct column *c, double value)
 {
-    return ruler_place(&c->ruler, ruler_clip(&c->ruler, drawn_value(c, value)));
+    return ruler_place(&c->ruler, ruler_clip(&c->ruler, value));
 }
 
 static bool ticks_have_room(const struct sheet *s, const struct column *c)
@@ -180,14 +178,13 @@ static bool ticks_have_room(const struct sheet *s, const struct column *c)
  * gets one. */
 static void name_only_limit(const struct board *b, struct column *c)
 {
-    c->ruler.ticks->label = phrase_format("%s", "");
-    c->ruler.count = 1;
-    for (unsigned at = 0; at < board_cell_count(b) && c->ruler.count == 1; at++) {
+    c->ruler.count = 0;
+    for (unsigned at = 0; at < board_cell_count(b) && c->ruler.count == 0; at++) {
         const struct rate_limit limit
             = {.per_day = c->panel->cells[at].limit, .period_days = c->panel->period_days};
         if (ruler_holds(&c->ruler, limit.per_day))
             c->ruler.ticks[c->ruler.count++] = (struct tick){
-                limit.per_day, phrase_format("limit: %s", rate_limit_words(limit).text)};
+                limit.per_day, phrase_format("limit: %s", rate_limit_cell(limit).text)};
     }
 }
 
@@ -198,6 +195,8 @@ static void choose_axis(const struct table_part *t, struct column *c)
     unsigned steps = STEPS_MAX;
     do {
         c->ruler = ruler_make(c->panel, &extent, steps--);
+        if (c->panel->kind == PANEL_RATE && c->panel->range.to == 0)
+            c->ruler.from /= LIMIT_ROOM;
         c->length = c->width - 2; /* the last number overhangs */
         for (unsigned at = 0; at < board_cell_count(t->board); at++) {
             const struct bar bar = bar_of(t->board, c->panel, at);
@@ -353,7 +352,7 @@ static void write_texts(const struct table_part *t, const struct column *c, cons
     const struct sheet *s = t->sheet;
     const struct bar bar = bar_of(t->board, c->panel, row->at);
     const struct board_cell *cell = bar.cell;
-    const double x = cell_has_value(cell) ? drawn_value(c, bar.reach) : 0;
+    const double x = cell_has_value(cell) ? bar.reach : 0;
     const double y = middle_of(t, row);
     const double offsets[] = {WORD_GAP, 2 * WORD_GAP + pen_width(s, cell->text, type_of(cell))};
     struct phrase places[2];
@@ -378,18 +377,19 @@ static void write_texts(const struct table_part *t, const struct column *c, cons
 static bool write_data(const struct table_part *t, const struct column *c)
 {
     FILE *out = t->sheet->out;
+    const bool is_rate = c->panel->kind == PANEL_RATE;
     bool has_values = false;
     fprintf(out, "# %s: value, low, high, with split brain, place, colour\n$rows << END_OF_DATA\n",
             c->panel->name);
     for (struct row row = {0}; next_row(t, &row);) {
         const struct bar bar = bar_of(t->board, c->panel, row.at);
         const char *own = board_colour(t->board, row.facet, row.series);
-        if (!cell_has_value(bar.cell))
+        if (!bar.has_mark)
             continue;
         has_values = true;
-        fprintf(out, "%.9g %.9g %.9g %.9g %.2f 0x%s\n", drawn_value(c, bar.cell->value),
-                drawn_value(c, bar.cell->low), drawn_value(c, bar.cell->high), bar.end,
-                middle_of(t, &row), (c->panel->fill != NULL ? c->panel->fill : own) + 1);
+        fprintf(out, "%.9g %.9g %.9g %.9g %.2f 0x%s\n", bar.cell->value,
+                is_rate ? fmax(bar.cell->low, c->ruler.from) : bar.cell->low, bar.cell->high,
+                bar.end, middle_of(t, &row), (c->panel->fill != NULL ? c->panel->fill : own) + 1);
     }
     fputs("END_OF_DATA\n", out);
     return has_values;
@@ -423,8 +423,9 @@ static void write_panel(const struct table_part *t, const struct column *c, doub
     if (s->cells)
         return;
     const bool has_values = write_data(t, c);
-    pen_ticks(s, 'x', c->ruler.ticks, has_values ? c->ruler.count : 0, true);
-    if (c->panel->kind != PANEL_RATE)
+    const bool is_rate = c->panel->kind == PANEL_RATE;
+    pen_ticks(s, 'x', c->ruler.ticks, has_values || is_rate ? c->ruler.count : 0, true);
+    if (!is_rate)
         pen_free_ticks(s, 'x', has_values ? c->ruler.count : 0, c->ruler.is_logarithmic,
                        pen_format(c->panel));
     fputs("unset grid\n", s->out);

@@ -7,7 +7,7 @@
 #define SLACK 1e-9     /* for the rounding of a value that lies on a tick */
 #define END_FACTOR 2.5 /* the ends of a logarithmic scale lie at most so far from the data */
 #define END_ROOM 0.6   /* of a step, between the tick at an end and the next one */
-#define RATE_ZERO_GAP 30.0
+static constexpr double RATE_ROOM = 2; /* the factor from an end of their scale to the rates */
 
 static void add_cell(struct extent *e, const struct board *b, const struct board_panel *p,
                      unsigned at)
@@ -182,29 +182,35 @@ struct ruler ruler_around(enum metric_unit unit, bool is_logarithmic, const stru
     return linear(unit, 0, high > 0 ? high : 1, steps);
 }
 
-/* False failovers a day. The first tick stands for all rates that tables give only as a bound,
- * and for none. It lies well below the least other rate and the limit. */
-static struct ruler of_rates(const struct extent *e)
+struct board_range ruler_rate_range(const struct extent *e)
 {
-    static const struct tick periods[] = {{1 / 365.0, {"1 a year"}},
-                                          {1 / 30.0, {"1 a month"}},
-                                          {1, {"1 a day"}},
-                                          {24, {"1 an hour"}},
-                                          {1440, {"1 a minute"}}};
-    const double least = fmin(e->least_positive, 1 / 30.0);
-    const double zero = least / RATE_ZERO_GAP;
-    struct ruler r = {zero / 4, 3 * fmax(e->most, 1), .is_logarithmic = true};
-    r.ticks[r.count++] = (struct tick){zero, {"under 1 a year"}};
-    for (size_t i = 0; i < sizeof periods / sizeof *periods; i++)
-        if (periods[i].at >= least && periods[i].at <= r.to)
-            r.ticks[r.count++] = periods[i];
+    return (struct board_range){fmin(e->least_positive, 1 / RATE_YEAR_DAYS) / RATE_ROOM,
+                                RATE_ROOM * fmax(e->most, 1)};
+}
+
+struct ruler ruler_of_rates(struct board_range range)
+{
+    static const double periods[] = {RATE_YEAR_DAYS, RATE_MONTH_DAYS, 1, 1.0 / 24, 1.0 / 1440};
+    struct ruler r = {range.from, range.to, .is_logarithmic = true};
+    for (size_t i = 0; i < sizeof periods / sizeof *periods; i++) {
+        const struct rate_limit one = {1 / periods[i], .period_days = periods[i]};
+        if (ruler_holds(&r, one.per_day))
+            r.ticks[r.count++] = (struct tick){one.per_day, rate_limit_cell(one)};
+    }
+    if (r.count >= 2)
+        return r;
+    r = ruler_within(UNIT_COUNT, true, range, 3); /* the user's range is narrow */
+    for (struct tick *t = r.ticks; t < r.ticks + r.count; t++)
+        t->label = rate_limit_cell((struct rate_limit){t->at, .period_days = 1});
     return r;
 }
 
 struct ruler ruler_make(const struct board_panel *p, const struct extent *e, unsigned steps)
 {
-    if (p->kind != PANEL_METRIC)
-        return p->kind == PANEL_RATE ? of_rates(e) : linear(UNIT_RATIO, 0, 1, 2);
+    if (p->kind == PANEL_SHARE)
+        return linear(UNIT_RATIO, 0, 1, 2);
+    if (p->kind == PANEL_RATE)
+        return ruler_of_rates(p->range.to > 0 ? p->range : ruler_rate_range(e));
     const enum metric_unit unit = p->metric->unit;
     steps = steps < 2 ? 2 : steps;
     if (p->range.to > 0)
@@ -224,11 +230,6 @@ double ruler_place(const struct ruler *r, double value)
     if (r->is_logarithmic)
         return log(value / r->from) / log(r->to / r->from);
     return (value - r->from) / (r->to - r->from);
-}
-
-double ruler_rate_at(const struct ruler *r, double per_day)
-{
-    return per_day < rate_display_floor(RATE_ZERO_GAP * r->ticks->at) ? r->ticks->at : per_day;
 }
 
 bool ruler_holds(const struct ruler *r, double value)

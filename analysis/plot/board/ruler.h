@@ -23,14 +23,16 @@ struct ruler ruler_around(enum metric_unit unit, bool is_logarithmic, const stru
 /* For given ends, which need not be round. */
 struct ruler ruler_within(enum metric_unit unit, bool is_logarithmic, struct board_range range,
                           unsigned steps);
+/* For false failovers a day. The extent has their limit, and no rate that the tables give only as a
+ * bound; such a rate can lie below the range. */
+struct board_range ruler_rate_range(const struct extent *e);
+struct ruler ruler_of_rates(struct board_range range);
 /* ruler_around(), or ruler_within() if the panel has its own range. */
 struct ruler ruler_make(const struct board_panel *p, const struct extent *e, unsigned steps);
 
 /* 0 at `from`, and 1 at `to`. */
 double ruler_place(const struct ruler *r, double value);
 double ruler_value(const struct ruler *r, double place);
-/* Where a rate of false failovers stands on its ruler. */
-double ruler_rate_at(const struct ruler *r, double per_day);
 bool ruler_holds(const struct ruler *r, double value);
 /* The nearest value that it holds. */
 double ruler_clip(const struct ruler *r, double value);

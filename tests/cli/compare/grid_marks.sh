@@ -46,6 +46,6 @@ matches '^  lease .* x no leader$'
 calm=(crash.yaml --set 'faults=[]' --vary 'algorithm=raft,bully' --vary 'network.latency=1ms,5ms' --runs 10 --db calm.db)
 ends_with 0 sweep "${calm[@]}" --metric availability
 matches '^  bully, 1ms latency +[0-9.]+ %\* +all runs agree'
-says 'Availability includes the start.'
+says 'availability including the start'
 ends_with 0 compare calm.db --metric downtime.total --format csv
 [ "$(awk -F, 'NR > 1 { print $9, $10 }' out | sort -u)" = '0 0' ] || fail "runs without downtime have an interval"

@@ -68,9 +68,9 @@ strictly 1 --set faults.0.at=1ms --set faults.0.wait_for_leader=false
 ends_with 1 report strict.db -o page.html && says 'had no target'
 
 # ---- An incomplete sweep has no winner ----
-ends_with 0 sweep "${four[@]}" --db cut.db && says 'No choice: nothing disturbed' && omits 'includes the start'
-ends_with 0 compare cut.db --format markdown --metric availability && says 'Availability includes the start.'
-ends_with 0 compare cut.db --format markdown --metric downtime.total && omits 'includes the start'
+ends_with 0 sweep "${four[@]}" --db cut.db && says 'No choice: nothing disturbed' && omits 'includ(es|ing) the start'
+ends_with 0 compare cut.db --format markdown --metric availability && says '| availability including the start |'
+ends_with 0 compare cut.db --format markdown --metric downtime.total && omits 'includ(es|ing) the start'
 sqlite3 cut.db 'UPDATE sweep SET variants = 5'
 ends_with 1 compare cut.db && says 'No choice: the sweep is incomplete' 'lacks 20 of 100' && omits 'clearly best'
 ends_with 1 compare cut.db --format csv && says 'The sweep is incomplete'

@@ -29,10 +29,10 @@ inside plot.gp omits 'Only' 'Runs with'
 draws rates.db --metric downtime.total
 says '2 of 2 rows had too many false failovers'
 
-# ---- A rate of 0 has a place on their logarithmic axis ----
+# ---- A very low rate has the words of the table, and no point ----
 ends_with 0 sweep stalls.yaml --vary failure_timeout=200ms,8s --vary network.loss=0%,1% --runs 4 --db none.db
 draws none.db --series failure_timeout
-inside plot.gp says '"under 1 a year"' '"limit: 1 a month"'
+inside plot.gp says '"limit: 1/month"' '"<1/year"'
 inside plot.gp omits '^0 0 '
 
 # ---- Late writes without an overlap are not drawn as split brain ----

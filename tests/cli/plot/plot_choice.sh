@@ -23,9 +23,10 @@ answer=$(head -1 out)
 failover=$(sed -E 's/.*takes ([0-9.]+ m?s) .*/\1/' <<<"$answer")
 draws s.db --csv s.csv
 timeout=$(sed -E 's/.*failure_timeout=([0-9]+)(m?s).*/\1 \2/' <<<"$answer")
-says "\"Choose Raft with failure timeout $timeout\"" "\"$failover\"" 'set logscale x'
-says 'false failovers below 1 a month' '"Bully (split brain)"' '"under 1 a year"' '"too many"'
-rings 2 # one in each panel
+says "\"Choose Raft with failure timeout $timeout\"" "\"$failover\""
+says 'false failovers below 1 a month' '"Bully (split brain)"' '"1/year"' '"too many"'
+rings 1 # the rate of the choice has no point
+says '"none found"'
 says '3 nodes, 12 runs each"' # the line of setup
 inside s.csv matches '^"downtime.total","","Raft",4,[0-9]'
 caption=$("$conclave" plot s.db -o s.gp 2>&1 | tr -s ' ')
@@ -58,9 +59,9 @@ for view in --variant=bully --metric=leader_changes --x=algorithm; do
     rings 0
 done
 draws s.db --title Mine --log none
-says 'Choose Raft' # in the caption
+says 'Choose raft' # in the caption
 omits '^set label "Choose' 'set logscale x'
-rings 2
+rings 1
 
 # ---- The rate decides before an objective, which the caption has ----
 ends_with 1 sweep s.yaml --vary failure_timeout=250ms,500ms,1s,2s,8s --runs 12 --db rings.db --set 'objectives=[failover_time.mean < 4s]'
@@ -72,6 +73,6 @@ ends_with 0 sweep s.yaml --vary failure_timeout=200ms,300ms,400ms --runs 4 --db 
 answer=$(head -1 out)
 [[ $answer == 'No choice: '* ]] || fail "the sweep chooses a short timeout"
 draws short.db
-says ' by failure timeout"'
+says '"No choice: Raft still has '
 omits 'set logscale x'
 rings 0

@@ -37,7 +37,7 @@ refuses 'did you mean `quickstart`' plot quickstrat -o none.gp
 
 draws overview one.db --csv one.csv
 draws overview one.db --metric availability
-says 'start-up'
+inside default.gp says 'Availability including the start'
 refuses 'needs a scenario' plot one.db --set duration=1m -o none.gp
 
 ends_with 0 sweep three-faults --runs 3 --db many.db --quiet

@@ -134,3 +134,15 @@ if installed gnuplot; then # the report's caption has the length of that window
     ends_with 0 report echo.db -o echo.html
     inside echo.html matches 'and shows 1[0-4][.0-9]* ms'
 fi
+
+# ---- The markers of an SVG grow as its letters do ----
+if installed gnuplot; then
+    sweeps --vary cluster.nodes=3,5,7
+    ratios=$(for size in 800 1920x1080; do
+        "$conclave" plot s.db --size $size -o - --format svg 2>/dev/null \
+            | awk -F '"' '/font-size=/ { sub(/.*font-size="/, ""); font = $1 + 0 }
+                          /<use.*translate.* scale/ && !ratio { sub(/.*scale./, ""); ratio = $0 / font } END { printf "%.2f\n", ratio }'
+    done | paste -sd ' ')
+    [[ $ratios =~ ^(0\.[1-9][0-9])\ (0\.[1-9][0-9])$ && ${BASH_REMATCH[1]} = "${BASH_REMATCH[2]}" ]] \
+        || fail "the ratios of markers to letters are $ratios"
+fi

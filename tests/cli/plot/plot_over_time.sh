@@ -111,3 +111,18 @@ is_true many.db "count(*) > 600 AND $(boxes outage | wc -l) <= 600 FROM outage"
 ends_with 0 run quickstart --set algorithm=bully --set workload.guard=none --set 'expect=[]' --db stale.db
 ends_with 0 plot stale.db --kind leadership --terminal
 matches '^ +n5 .*www'
+
+# A crash without `for` lasts until each target starts again, or until `settle` or the end of the run.
+cat >down.yaml <<'YAML'
+duration: 60s
+algorithm: raft
+cluster: {nodes: 7}
+faults: [{at: 5s, crash: [n1, n2]}, {at: 10s, restart: n1}, {at: 20s, restart: n2}, {at: 30s, kill: n3}]
+YAML
+ends_with 0 plot down.yaml --kind lanes --csv drawn.csv
+inside drawn.csv says '"fault",5,20,"crash"' '"fault",10,10,"restart"' '"fault",30,60,"kill"'
+ends_with 0 plot down.yaml --set settle=20s --kind lanes --csv drawn.csv
+inside drawn.csv says '"fault",30,60,"kill"'
+ends_with 0 plot down.yaml --kind leadership -o drawn.gp
+ends=$(boxes target | awk '{ printf "%.0f-%.0f\n", 60 * $1, 60 * $2 }' | paste -sd ' ')
+[[ $ends == '5-10 10-10 5-20 20-20 30-60' ]] || fail "the faults and restarts of n1, n2 and n3 last $ends" drawn.gp

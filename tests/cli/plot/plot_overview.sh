@@ -151,6 +151,8 @@ draws many.db --kind distribution --metric startup_time --style cdf
 has 1201 '^[0-9.]\+ [0-9.]\+$'
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully,viewstamped_replication --vary cluster.nodes=3,4,5 --vary network.loss=0%,1%,2%,3%,4% --seed 1 --db lines.db
 draws lines.db --kind trade-off
+says 'series = 6' 'no estimate"' 'Not shown: 15 variants' # Bully cannot win
+draws lines.db --kind trade-off --y leader_changes
 says 'series = 9' 'Small to large markers: 0% to 4% loss.'
 ends_with 0 sweep s.yaml --vary cluster.nodes=3,4,5 --vary network.loss=0%,10%,20% --seed 1 --db steps.db
 MALLOC_PERTURB_=65 draws steps.db --kind trade-off # glibc then overwrites freed memory
@@ -246,7 +248,7 @@ matches 'uptime > 99.9%.* fails' 's \?"'
 
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5,7 --vary network.latency=1ms,2ms --runs 8 --db shares.db
 draws shares.db
-has 6 '^[357] 1 1 1$' # each variant of bully has split brain in all runs
+has 6 '^[357] 1 0[.]6[0-9]* 1$' # each variant of bully has split brain in all 8 runs
 
 draws part.db
 says 'Simulated: datagrams, latency 1'

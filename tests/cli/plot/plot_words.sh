@@ -22,12 +22,12 @@ plots() { # arguments of sweep; the gnuplot program is in plot.gp, and with its 
 # ---- Two files have their names, one title, and the settings that changed ----
 printf 'extends: before.yaml\netcd: {election-timeout: 2000}\n' >after.yaml
 plots before.yaml after.yaml
-inside all says '"Our cluster"' '"before"' '"after"' 'Changed in' election-timeout '2000 ms.'
+inside all says '"Our cluster' '"before"' '"after"' 'Changed in' election-timeout '2000 ms.'
 inside all omits 'after\.yaml' 'Several scenarios'
 
 for name in a b c; do sed 1d before.yaml >$name.yaml; done
 plots a.yaml b.yaml c.yaml
-inside all says ' by variant"' '"a"' '"b"' '"c"'
+inside all says '"No choice: a, b and c tie"' '"a"' '"b"' '"c"'
 inside all omits 'a\.yaml'
 
 # ---- Files with different systems have the names of these ----
@@ -58,7 +58,7 @@ fi
 plots before.yaml --vary etcd.election-timeout=500,1000,2000
 inside all says 'etcd election-timeout (ms)'
 plots before.yaml --vary faults.0.for=1s,2s,3s
-inside all says 'Pause length (s)' 'The leader pauses.'
+inside all says '"Pause length"' '"2 s"' 'The leader pauses.'
 plots before.yaml --set 'faults=[{at: 9s, pause: n1, for: 1s}, {at: 30s, pause: n2, for: 1s}]' --vary faults.1.for=1s,2s,3s
 inside all says 'Length of fault 2' 'n1 pauses for 1 s, then n2 pauses.'
 
@@ -147,4 +147,4 @@ inside all says 'asia crashes for 5 s'
 
 # ---- A varied length of hiccups has their kind, and the caption keeps their interval ----
 plots each.yaml --set 'faults=[]' --set 'hiccups=[{pause: all, every: 5s, for: 1s}]' --vary hiccups.0.for=1s,2s,3s
-inside all says 'Pause length (s)' 'Each node pauses, every 5 s.'
+inside all says '"Pause length"' '"2 s"' 'Each node pauses, every 5 s.'

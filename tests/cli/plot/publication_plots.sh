@@ -40,7 +40,7 @@ matches '^Messages per election$' '^Bully$' '^Viewstamped Replication$'
 ends_with 0 plot paper.db --kind messages --metric messages_per_election -o - --format gp
 [ "$(awk '/^ *.curve[0-9] with lines/ { print $NF == "\\" ? $(NF - 1) : $NF }' out | tr -d , | sort -u | wc -l)" = 5 ] || fail "two algorithms have one look"
 draw --kind sensitivity --metric availability --metric downtime.mean
-matches '^Availability$' 'start-up' '^100%$' '^Mean outage$' '^0[.][0-9] s$' '^Number of nodes'
+matches '^Availability including the start$' 'uptime does not' '^100%$' '^Mean outage$' '^0[.][0-9] s$' '^Number of nodes'
 omits 110
 [ "$(grep -c '^Lease$' out)" = 2 ] || fail "not each panel names its curves"
 ends_with 0 plot paper.db --kind sensitivity --terminal

@@ -1,0 +1,19 @@
+/* The answer of `compare`, as the title of a plot and in its caption. */
+#ifndef CONCLAVE_PLOT_ANSWER_H
+#define CONCLAVE_PLOT_ANSWER_H
+
+#include "analysis/plot/plot.h"
+
+/* False for the user's own view, because the answer would rest on other variants or values than
+ * the plot shows. */
+bool answer_applies(const struct plot_runs *runs, const struct plot_request *request);
+
+/* Sets the chart's title, if the runs have rivals or problems. False: *failure says why. */
+bool answer_give_title(struct database *database, struct plot_runs *runs, struct chart *chart,
+                       struct failure *failure);
+
+/* Gives the chart the whole answer for its caption, if it prefers any variant, or finds the best
+ * one untested. The command prints it; a report has it already. `verdict` can be NULL. */
+void answer_quote(struct chart *chart, const struct verdict *verdict);
+
+#endif

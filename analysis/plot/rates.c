@@ -1,0 +1,51 @@
+#include "analysis/plot/rates.h"
+
+#include <string.h>
+
+#include "analysis/compare/answer/verdict.h"
+#include "analysis/plot/colours.h"
+#include "analysis/rate/words.h"
+
+bool rates_are_about(const struct metric_info *metric)
+{
+    return strcmp(metric->name, "false_failovers") == 0;
+}
+
+bool rates_exist(const struct verdict *v)
+{
+    for (uint32_t i = 0; i < v->count; i++)
+        if (rate_has_value(&v->facts[i].rate) && !v->facts[i].rate.is_undisturbed)
+            return true;
+    return false;
+}
+
+const struct rate *rates_find(const struct plot_runs *runs, const struct caveats *c)
+{
+    if (c->runs == 0 || caveats_never_led(*c) || c->runs < runs->groups->groups[c->run->group].runs)
+        return NULL;
+    const struct rate *rate = &runs->verdict->facts[c->run->group].rate;
+    return rate_has_value(rate) ? rate : NULL;
+}
+
+struct rate_limit rates_unit(const struct verdict *v)
+{
+    return v->checks.objectives[0].rate_limit;
+}
+
+bool rates_have_number(const struct verdict *v, const struct rate *rate)
+{
+    return rate != NULL && rate_has_hits(rate) && !rate_is_below_display(rate, rates_unit(v));
+}
+
+void rates_write_excess(FILE *out, char axis, double limit, bool has_words)
+{
+    fprintf(out,
+            "set object rectangle from %s to graph 1, graph 1 behind fillstyle transparent solid "
+            "0.08 noborder fillcolor rgb needless_colour\n",
+            phrase_format(axis == 'x' ? "first %.9g, graph 0" : "graph 0, first %.9g", limit).text);
+    if (has_words)
+        fprintf(out,
+                "set label \"too many\" at graph 1, graph 1 offset -0.5, -0.6 right textcolor rgb "
+                "'%s' front\n",
+                colour_mix(colours[COLOUR_SPURIOUS].fill, -0.25).text);
+}

@@ -1,0 +1,28 @@
+/* The estimated rates of false failovers in a plot. They replace the counts of the runs, which are
+ * too short to show a rate near the limit. All rates are per day. */
+#ifndef CONCLAVE_PLOT_RATES_H
+#define CONCLAVE_PLOT_RATES_H
+
+#include "analysis/plot/caveats.h"
+#include "analysis/rate/rule.h"
+
+#define RATES_NAME "false failovers per day" /* in the CSV */
+#define RATES_NOTE "The rate of false failovers is an estimate from further runs."
+#define RATES_NO_ESTIMATE "no estimate"
+#define RATES_LIMIT_STYLE "linecolor rgb needless_colour linewidth 1 dashtype solid"
+
+bool rates_are_about(const struct metric_info *metric);
+/* Whether some variant has an estimate, and something can disturb it. */
+bool rates_exist(const struct verdict *verdict);
+/* The rate of the variant with these runs. NULL if it has none, or if they are only some of its
+ * runs. */
+const struct rate *rates_find(const struct plot_runs *runs, const struct caveats *caveats);
+/* The limit that gives all rates their unit, as in the tables. */
+struct rate_limit rates_unit(const struct verdict *verdict);
+/* Whether the tables give its value, and not "<1/year" or "none found". */
+bool rates_have_number(const struct verdict *verdict, const struct rate *rate);
+
+/* Writes gnuplot's commands that shade the rates above the limit, along the axis 'x' or 'y'. */
+void rates_write_excess(FILE *out, char axis, double limit, bool has_words);
+
+#endif
