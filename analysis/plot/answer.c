@@ -74,8 +74,12 @@ bool answer_give_title(struct database *database, struct plot_runs *runs, struct
     struct naming naming = {&names, words_of_name, words_of_key, NULL};
     if (v->outcome.choice != GROUP_NONE)
         naming.choice = name_choice(&names, v->outcome.choice);
-    return verdict_title(database, runs->groups, runs->contenders, v, &naming, &chart->arena,
-                         &chart->title, failure);
+    struct verdict_title title = {};
+    const bool good = verdict_title(database, runs->groups, runs->contenders, v, &naming,
+                                    &chart->arena, &title, failure);
+    chart->title = title.text;
+    chart->hidden_rates = title.rate_detail;
+    return good;
 }
 
 void answer_quote(struct chart *chart, const struct verdict *v)

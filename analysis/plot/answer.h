@@ -8,7 +8,7 @@
  * the plot shows. */
 bool answer_applies(const struct plot_runs *runs, const struct plot_request *request);
 
-/* Sets the chart's title, if the runs have rivals or problems. False: *failure says why. */
+/* Sets the chart's `title` and `hidden_rates`, as far as they apply. False: *failure says why. */
 bool answer_give_title(struct database *database, struct plot_runs *runs, struct chart *chart,
                        struct failure *failure);
 

@@ -130,6 +130,9 @@ struct chart {
     enum interval_kind interval;
     const char *experiment, *notes; /* the sentences of the caption; each can be NULL */
     const char *answer;             /* see answer_quote(); or NULL */
+    /* The caution that a shorter timeout, which looks better, has too many false failovers. NULL if
+     * none has, or once the plot shows the rates. */
+    const char *hidden_rates;
     const char **cautions;          /* see chart_caution() */
     unsigned caution_count;
     const char *legend_heading; /* what the names of the variants leave out; or NULL */

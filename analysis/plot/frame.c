@@ -134,6 +134,26 @@ static const char *choose_setup(const struct sheet *s, const struct chart *chart
     return setup;
 }
 
+/* A title that needs several lines breaks at its first newline. Returns the height. */
+static double write_title(const struct sheet *s, const char *title, double top)
+{
+    const struct type type = {s->is_narrow ? NARROW_TITLE_SIZE : TITLE_SIZE, .is_bold = true};
+    const size_t first = strcspn(title, "\n");
+    struct arena arena = {};
+    char *text = arena_array(&arena, strlen(title) + 1, 1);
+    for (size_t i = 0; title[i] != '\0'; i++)
+        text[i] = title[i] == '\n' ? ' ' : title[i];
+    const char *rest = "";
+    if (title[first] != '\0' && sheet_text_width(s, text, type) > s->width - 2 * SHEET_EDGE) {
+        text[first] = '\0';
+        rest = text + first + 1;
+    }
+    double height = write_evenly(s, text, type, top);
+    height += write_evenly(s, rest, type, top + height);
+    arena_free(&arena);
+    return height;
+}
+
 /* The two texts share a line if they fit. Each can be NULL. Returns the height. */
 static double write_setup(const struct sheet *s, const char *scenario, const char *setup,
                           double top)
@@ -156,10 +176,9 @@ static double write_setup(const struct sheet *s, const char *scenario, const cha
 /* Returns the place at which the data can begin. */
 static double write_heading(const struct sheet *s, const struct chart *chart)
 {
-    const struct type title = {s->is_narrow ? NARROW_TITLE_SIZE : TITLE_SIZE, .is_bold = true};
     const bool has_title = chart->title != NULL && *chart->title != '\0';
     const double top = 1.5 * sheet_gap(s);
-    double y = top + write_evenly(s, chart->title, title, top);
+    double y = top + write_title(s, has_title ? chart->title : "", top);
     y += has_title ? sheet_gap(s) / 2 : 0;
     y += write_setup(s, has_title ? chart->scenario : NULL, choose_setup(s, chart), y);
     return y > top ? y + 2.5 * sheet_gap(s) : sheet_gap(s) / 2;

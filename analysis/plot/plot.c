@@ -196,6 +196,8 @@ static bool build_chart(const struct plot_kind *kind, struct database *database,
         explain_emptiness(chart, runs);
     if (runs->count > 0)
         name_scenario(kind, chart, runs);
+    if (chart->hidden_rates != NULL)
+        chart_caution(chart, chart->hidden_rates);
     if (chart->omission != NULL)
         chart_caution(chart, chart->omission);
     const struct board *board = chart->panels->board;

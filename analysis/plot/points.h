@@ -33,9 +33,9 @@ struct points {
 /* Sets `table` and `caveats`. False: *failure says why. Call table_free() in any case. */
 bool points_read(struct database *database, struct points *p, uint32_t metric, struct chart *chart,
                  struct failure *failure);
-/* If the points count false failovers, and some have an estimated rate, each row gets the rate a day
- * of its variant instead; `count` then has the runs of that estimate, or 0. `runs` are those of the
- * points. False: *failure says why. */
+/* If the points count false failovers, and some have an estimated rate, each row gets the rate a
+ * day of its variant instead; `count` then has the runs of that estimate, or 0. `runs` are those of
+ * the points. False: *failure says why. */
 bool points_take_rates(struct database *database, struct plot_runs *runs, struct points *p,
                        struct failure *failure);
 /* "27/month" or "none found", for a point with a rate. */

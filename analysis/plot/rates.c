@@ -37,6 +37,12 @@ bool rates_have_number(const struct verdict *v, const struct rate *rate)
     return rate != NULL && rate_has_hits(rate) && !rate_is_below_display(rate, rates_unit(v));
 }
 
+void rates_note(struct chart *chart)
+{
+    chart_note(chart, "The rate of false failovers is an estimate from further runs.");
+    chart->hidden_rates = NULL;
+}
+
 void rates_write_excess(FILE *out, char axis, double limit, bool has_words)
 {
     fprintf(out,

@@ -7,7 +7,6 @@
 #include "analysis/rate/rule.h"
 
 #define RATES_NAME "false failovers per day" /* in the CSV */
-#define RATES_NOTE "The rate of false failovers is an estimate from further runs."
 #define RATES_NO_ESTIMATE "no estimate"
 #define RATES_LIMIT_STYLE "linecolor rgb needless_colour linewidth 1 dashtype solid"
 
@@ -21,6 +20,9 @@ const struct rate *rates_find(const struct plot_runs *runs, const struct caveats
 struct rate_limit rates_unit(const struct verdict *verdict);
 /* Whether the tables give its value, and not "<1/year" or "none found". */
 bool rates_have_number(const struct verdict *verdict, const struct rate *rate);
+
+/* Every plot that shows rates calls this. */
+void rates_note(struct chart *chart);
 
 /* Writes gnuplot's commands that shade the rates above the limit, along the axis 'x' or 'y'. */
 void rates_write_excess(FILE *out, char axis, double limit, bool has_words);

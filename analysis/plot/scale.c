@@ -100,7 +100,7 @@ struct scale scale_of_metric(struct chart *chart, const struct extent *e,
 struct scale scale_of_rates(struct chart *chart, const struct extent *e)
 {
     const struct board_range range = ruler_rate_range(e);
-    chart_note(chart, RATES_NOTE);
+    rates_note(chart);
     return (struct scale){{chart_words(chart, "False failovers (estimated)"), range.from, range.to,
                            .logarithmic = true, .unit = UNIT_COUNT, .factor = 1, .has_rates = true},
                           .unit = {1, ""}};

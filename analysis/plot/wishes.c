@@ -205,9 +205,8 @@ bool wishes_set_range(struct chart *chart, struct chart_axis *axis, char name, c
                                 name, text);
     if (axis->logarithmic && from == 0)
         return failure_set_user(failure,
-                                "--%c-range `%s`: this axis is logarithmic; begin above "
-                                "0, or make it linear with --log none",
-                                name, text);
+                                "--%c-range `%s`: this axis is logarithmic; begin above 0%s", name,
+                                text, axis->has_rates ? "" : ", or make it linear with --log none");
     axis->from = from;
     axis->to = to;
     axis->kind = MARKS_ROUND;

@@ -341,7 +341,7 @@ const char *headlines_title(struct arena *arena, const struct verdict *v,
         const char *text = failure_sentence(&g, v, mark);
         if (text == NULL || (title != NULL && mark_words[mark].label == NULL))
             continue;
-        const char *before = title != NULL ? arena_format(arena, "%s. ", title) : "";
+        const char *before = title != NULL ? arena_format(arena, "%s.\n", title) : "";
         if (strlen(before) + strlen(text) > TITLE_BYTES)
             text = failure_sentence(&brief, v, mark);
         if (title != NULL && strlen(before) + strlen(text) > TITLE_BYTES)

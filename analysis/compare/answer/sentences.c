@@ -444,9 +444,14 @@ static void tell_outcome(const struct telling *t)
                                          "To choose, vary a setting under equal conditions."});
 }
 
-const char *sentences_title(struct arena *arena, const struct run_groups *groups,
-                            const struct contenders *all, const struct table *table,
-                            const struct verdict *verdict, const struct naming *naming)
+static const char *without_stop(const struct telling *t, const char *sentence)
+{
+    return arena_text(t->arena, sentence, strlen(sentence) - strlen("."));
+}
+
+struct verdict_title sentences_title(struct arena *arena, const struct run_groups *groups,
+                                     const struct contenders *all, const struct table *table,
+                                     const struct verdict *verdict, const struct naming *naming)
 {
     struct verdict v = *verdict;
     const struct telling telling
@@ -455,15 +460,19 @@ const char *sentences_title(struct arena *arena, const struct run_groups *groups
     if (v.obstacle == NULL && v.outcome.condition_count > 1) {
         const char *problems = headlines_title(arena, &v, naming);
         if (problems != NULL || !is_grid(t))
-            return problems;
+            return (struct verdict_title){.text = problems};
     }
     v.detail_count = 0;
     v.failover = NULL; /* the plot shows it */
     tell_outcome(t);
-    const char *title = arena_text(arena, v.sentence, strlen(v.sentence) - strlen("."));
+    struct verdict_title title = {.text = without_stop(t, v.sentence)};
     /* No mark shows this, and such a variant often has the least downtime. */
     const char *out = v.obstacle == NULL ? telling_out_by_design(t) : NULL;
-    return out != NULL ? TEXT("%s; %s", title, out) : title;
+    if (out != NULL)
+        title.text = TEXT("%s;\n%s", title.text, out);
+    if (v.rate_detail != NULL)
+        title.rate_detail = without_stop(t, v.rate_detail);
+    return title;
 }
 
 void sentences_answer(struct arena *arena, const struct run_groups *groups,

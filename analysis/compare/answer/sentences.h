@@ -11,8 +11,8 @@ void sentences_answer(struct arena *arena, const struct run_groups *groups,
                       struct verdict *verdict);
 
 /* See verdict_title(). */
-const char *sentences_title(struct arena *arena, const struct run_groups *groups,
-                            const struct contenders *all, const struct table *table,
-                            const struct verdict *verdict, const struct naming *naming);
+struct verdict_title sentences_title(struct arena *arena, const struct run_groups *groups,
+                                     const struct contenders *all, const struct table *table,
+                                     const struct verdict *verdict, const struct naming *naming);
 
 #endif

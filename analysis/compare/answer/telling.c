@@ -81,7 +81,8 @@ const char *telling_label(const struct telling *t, uint32_t group)
         return telling_name(t, group, false);
     if (strcmp(timeout->key, "failure_timeout") == 0)
         return telling_timeout(t, group);
-    return TEXT("%s=%s", timeout->key, timeout->values[timeout->of_group[group]]);
+    return naming_words(t->naming,
+                        TEXT("%s=%s", timeout->key, timeout->values[timeout->of_group[group]]));
 }
 
 const char *telling_runs(const struct telling *t, uint32_t group, uint64_t some)

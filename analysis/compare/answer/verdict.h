@@ -70,6 +70,8 @@ struct verdict {
     const char *obstacle;    /* why the runs cannot be compared, as a clause; or NULL */
     const char *failover;    /* the median of the choice, such as "2.31 s"; or NULL */
 
+    const char *rate_detail; /* of `details`: the one that rules out `too_short`; or NULL */
+
     /* The answer has these parts, in this order. All are plain texts with code in backquotes. */
     const char *sentence; /* "Choose …", "No choice: …" or "Best of those that pass: …" */
     const char *details[DETAILS_MAX]; /* sentences: why, and what to try */
@@ -112,12 +114,18 @@ bool verdict_judge(struct database *database, const struct run_groups *groups,
                    const struct contenders *all, const struct verdict_question *question,
                    struct arena *arena, struct verdict *verdict, struct failure *failure);
 
-/* The answer as the title of a plot: its first sentence without the full stop, and who is not safe
- * by design. Over several conditions, it has the problems instead, if there are any. *title is NULL
- * if there is neither a rival nor a problem. Needs several groups. False with *failure. */
+struct verdict_title {
+    /* The answer's first sentence without the full stop, and who is not safe by design. Over
+     * several conditions, it has the problems instead, if there are any. A newline separates its
+     * statements. NULL if there is neither a rival nor a problem. */
+    const char *text;
+    const char *rate_detail; /* as in the verdict, without the full stop */
+};
+
+/* The answer in the words of a plot. Needs several groups. False with *failure. */
 bool verdict_title(struct database *database, const struct run_groups *groups,
                    const struct contenders *all, const struct verdict *verdict,
-                   const struct naming *naming, struct arena *arena, const char **title,
+                   const struct naming *naming, struct arena *arena, struct verdict_title *title,
                    struct failure *failure);
 
 /* For each group, whether it would have a star if this table's metric decided. */

@@ -124,6 +124,8 @@ static double usual_height(const struct stack *k, const struct board_panel *p)
         return 5.5;
     if (k->count == 1)
         return 17;
+    if (p->kind == PANEL_RATE) /* it spans five decades */
+        return 14;
     return k->panels[k->count - 1].kind == PANEL_SHARE ? 14 : 11;
 }
 

@@ -318,6 +318,6 @@ struct board_panel failures_rates(const struct board_reading *r)
                       chart_words(r->chart,
                                   "No estimate for %s; the runs of %u had false failovers",
                                   phrase_counted(unknown, "point").text, affected));
-    chart_note(r->chart, RATES_NOTE);
+    rates_note(r->chart);
     return panel;
 }

@@ -165,7 +165,7 @@ static void write_signs(const struct facet *f, unsigned x)
 
 /* ---- The choice ------------------------------------------------------------------------------ */
 
-/* Whether the box lies within the axes, and no curve passes through it. */
+/* Whether the box lies within the axes, and neither a curve nor the limit passes through it. */
 static bool is_free(const struct facet *f, struct area box)
 {
     for (unsigned series = 0; series < f->board->series_count; series++)
@@ -183,16 +183,21 @@ static bool is_free(const struct facet *f, struct area box)
                 return false;
         }
     const struct area a = f->area;
+    const double limit
+        = a.bottom - ruler_place(&f->y, cell_at(f, 0, 0)->limit) * (a.bottom - a.top);
+    if (limit > box.top && limit < box.bottom)
+        return false;
     const bool fits_width = box.left > a.left && box.right < a.right;
     return fits_width && box.top > a.top - SHEET_LINE && box.bottom < a.bottom;
 }
 
-/* At the first free corner of its point, if there is room. A rate below the axis has no point, and
- * its words stand at the bottom. */
+/* At the first free corner or side of its point, if there is room. A rate below the axis has no
+ * point, and its words stand at the bottom. */
 static void write_value(const struct facet *f, unsigned series, unsigned x)
 {
     const char *text = cell_at(f, series, x)->text;
     const double width = pen_width(f->sheet, text, TYPE_BOLD), near = 0.7, far = near + SHEET_LINE;
+    const double half = SHEET_LINE / 2;
     struct spot at;
     const bool is_below = f->panel->kind == PANEL_RATE && cell_at(f, series, x)->value < f->y.from;
     const bool has_point = facet_point(f, series, x, &at);
@@ -202,7 +207,9 @@ static void write_value(const struct facet *f, unsigned series, unsigned x)
     const struct area corners[] = {{at.x - width - near, at.y - far, at.x - near, at.y - near},
                                    {at.x + near, at.y + near, at.x + near + width, at.y + far},
                                    {at.x + near, at.y - far, at.x + near + width, at.y - near},
-                                   {at.x - width - near, at.y + near, at.x - near, at.y + far}};
+                                   {at.x - width - near, at.y + near, at.x - near, at.y + far},
+                                   {at.x - width - far, at.y - half, at.x - far, at.y + half},
+                                   {at.x + far, at.y - half, at.x + far + width, at.y + half}};
     for (size_t i = 0; i < sizeof corners / sizeof *corners; i++)
         if (is_free(f, corners[i])) {
             write_near(f, at, (struct spot){corners[i].left, corners[i].top + SHEET_LINE / 2}, text,

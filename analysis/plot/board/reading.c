@@ -327,8 +327,10 @@ static void make_x_axis(const struct board_reading *r)
 static struct chart_axis axis_of_values(const struct board_panel *p)
 {
     const enum metric_unit unit = p->metric->unit;
-    return (struct chart_axis){
-        .logarithmic = p->is_logarithmic, .unit = unit, .factor = unit == UNIT_RATIO ? 100 : 1};
+    return (struct chart_axis){.logarithmic = p->is_logarithmic,
+                               .unit = unit,
+                               .factor = unit == UNIT_RATIO ? 100 : 1,
+                               .has_rates = p->kind == PANEL_RATE};
 }
 
 static struct chart_axis axis_of_rows(const struct board_reading *r)

@@ -7,7 +7,7 @@
 #define SLACK 1e-9     /* for the rounding of a value that lies on a tick */
 #define END_FACTOR 2.5 /* the ends of a logarithmic scale lie at most so far from the data */
 #define END_ROOM 0.6   /* of a step, between the tick at an end and the next one */
-static constexpr double RATE_ROOM = 2; /* the factor from an end of their scale to the rates */
+static constexpr double RATE_ROOM = 3; /* the factor from an end of their scale to the rates */
 
 static void add_cell(struct extent *e, const struct board *b, const struct board_panel *p,
                      unsigned at)

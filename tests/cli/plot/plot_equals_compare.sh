@@ -82,10 +82,12 @@ agrees "$rate" 8 "SELECT y AS v FROM drawn WHERE y_metric = '$rate'"
 [ "$(sql 'SELECT variant FROM drawn JOIN judged ON place = drawn.rowid WHERE chosen = 1 GROUP BY 1')" = "$choice" ] \
     || fail "the trade-off marks another choice" plot.csv
 inside plot.gp says '"too many"' '"1/month"'
+inside plot.gp omits '"False failovers: '
 
 draws timeouts.db --kind heatmap
 has_title "$answer"
 agrees lost_time 8 'SELECT estimate AS v FROM drawn ORDER BY x_value DESC, y'
+inside plot.gp matches '"False failovers: .* s has [0-9]+ a month' # a shorter timeout loses less time
 
 means='SELECT avg(value) AS v FROM drawn GROUP BY label ORDER BY min(rowid)'
 draws timeouts.db --kind downtime
@@ -107,6 +109,8 @@ for kind in overview sensitivity; do
     board_agrees "$rate" 8
     inside plot.gp says '"Raft"' '"Bully (split brain)"'
 done
+refuses 'begin above 0' plot timeouts.db --metric false_failovers --y-range 0..5 -o plot.gp
+omits linear
 draws timeouts.db --kind heatmap --metric false_failovers
 agrees "$rate" 8 'SELECT estimate AS v FROM drawn ORDER BY x_value DESC, y'
 inside plot.gp matches '"[0-9]+/month"' '"none found"'
@@ -121,6 +125,14 @@ rates=$(query "SELECT printf('%.6g', value ->> '\$.false_failovers_per_day.value
 draws goal.db
 [ "$(sql "SELECT printf('%.6g', estimate) FROM drawn WHERE metric = '$rate'")" = "$rates" ] || fail "not the rates $rates" plot.csv
 inside plot.gp matches '"[0-9]+/day FAIL"'
+
+# If only the variants that can win have an estimate, the others have no count in its place.
+ends_with 0 sweep s.yaml --set failure_timeout=500ms "${both[@]}" --db some.db
+judges some.db
+draws some.db
+has_title "$("$conclave" compare some.db | sed -n '1{s/raft/Raft/; s/[.]$//; p}')"
+board_agrees "$rate" 1
+inside plot.csv matches "^\"$rate\",\"\",\"Bully\",,,,,0,"
 
 # ---- Without a choice, the title has the reason ----
 ends_with 0 sweep s.yaml --set hiccups=[] --set 'faults=[{at: 15s, crash: leader}]' --vary algorithm=bully,lease --runs 8 \
@@ -164,7 +176,7 @@ done
 for options in '' --all '--format latex' '--format markdown'; do
     # shellcheck disable=SC2086
     ends_with 0 compare crash.db --metric availability $options
-    matches '[Aa]vailability including'
+    says 'including the start'
 done
 draws crash.db --metric failover_time.p99
 inside plot.gp says 'With fewer than 100 samples, p99 is the longest one.'
