@@ -22,7 +22,7 @@ static const struct cli_option option_y_axis
     = {"--y", VALUE_TEXT, FILE_NONE, "KEY", "metric or varied parameter on the y axis"};
 static const struct cli_option option_title
     = {"--title", VALUE_TEXT, FILE_NONE, "TEXT",
-       "title; default: the choice, or the scenario's; '' omits it and the line of setup"};
+       "title; default: the answer, or the scenario's; '' omits it and the line of setup"};
 static const struct cli_option option_x_label
     = {"--x-label", VALUE_TEXT, FILE_NONE, "TEXT", "label of the x axis, with its unit"};
 static const struct cli_option option_y_label
@@ -303,7 +303,7 @@ const struct command plot_command = {
       "writes the gnuplot program with its data, for you to edit.\n\n"
       "A scenario, a single stored run or --seed gives a plot over time, --style a distribution,\n"
       "and anything else the overview. The run of a scenario is not stored.\n"
-      "The overview has the choice of `compare` as its title. The caption goes to standard error.\n"
+      "A comparison has the answer of `compare` as its title. The caption goes to standard error.\n"
       "--variant, repeatable, selects variants by the names that `conclave compare` prints,\n"
       "or by a part of these names: --variant raft. A scenario needs whole names.\n\n"
       "--size 8.5cm --title '' fits one column of a paper. An axis is logarithmic if its values "

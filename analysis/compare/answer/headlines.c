@@ -326,7 +326,10 @@ static const char *failure_sentence(const struct grid_cells *g, const struct ver
     const struct headline line = failure_line(g, v, mark);
     if (!line.is_failure)
         return NULL;
-    return arena_format(g->arena, "%s: %s", line.label, headline_joined(g->arena, &line));
+    const char *text = arena_format(g->arena, "%s: %s", line.label, line.entries[0]);
+    for (unsigned i = 1; i < line.count; i++)
+        text = arena_format(g->arena, "%s;\n%s", text, line.entries[i]);
+    return text;
 }
 
 const char *headlines_title(struct arena *arena, const struct verdict *v,
