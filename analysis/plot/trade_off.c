@@ -360,7 +360,7 @@ static bool tell_nothing(const struct points *p)
         const double first = t->count > 1 && t->rows->count > 0 ? t->rows->estimate : 0;
         return has_values(p, first, first);
     }
-    unsigned estimated = 0, numbers = 0;
+    size_t estimated = 0, numbers = 0;
     for (size_t i = 0; i < t->count; i++) {
         estimated += t->rows[i].count > 0;
         numbers += rates_have_number(p->runs->verdict, rates_find(p->runs, &p->caveats[i]));
