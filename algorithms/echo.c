@@ -164,7 +164,16 @@ static const struct message_kind messages[] = {
     [ELECTED] = MESSAGE("Elected", struct wave, wave_fields, true),
 };
 
-static const struct algorithm_words words = {.without_terms = true};
+static const char *obstacle(const void *state, const struct node *)
+{
+    const struct echo *e = state;
+    if (e->leader != NODE_NONE)
+        return "the algorithm holds only one election";
+    return e->wave != NODE_NONE ? "a wave needs the echo of every node, and is sent only once"
+                                : NULL;
+}
+
+static const struct algorithm_words words = {.without_terms = true, .obstacle = obstacle};
 
 /* ---- Facts ----------------------------------------------------------------------------------- */
 

@@ -50,7 +50,7 @@ struct algorithm_words {
     /* A campaign begins with the answer to a read of the store. The election counts both. */
     bool reads_before_campaign;
     /* What hinders this running node now, as a short clause: "the priority is 0"; or NULL. A member
-     * cannot become leader, a leader cannot finish writes, and a service cannot begin a failover.
+     * cannot become leader, a leader cannot finish writes, and a service cannot fail over.
      * Here {node} is the leader that it follows. Only Conclave's own algorithms are asked. */
     const char *(*obstacle)(const void *state, const struct node *self);
     /* Marks the requests for votes and their answers, so that `why` can say why rounds failed; or

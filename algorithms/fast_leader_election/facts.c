@@ -32,7 +32,7 @@ static const struct wait_rule waits[] = {
     {"limit", WAITED_FOR("{sync_limit} × {tick_time}"), .with = WAIT_FOLLOWS, LENGTH_FIXED},
     {"limit", WAITED_FOR("{init_limit} × {tick_time}"), .without = WAIT_FOLLOWS, LENGTH_FIXED},
     {"notification", WAITED_FOR("further votes for {finalize_wait}"), LENGTH_FIXED},
-    {"notification", WAITED_FOR("votes"), .least = 0},
+    {"notification", WAITED_FOR("votes, with exponential back-off"), .least = 0},
     {"resend", WAITED_FOR("{sync_time}"), .with = WAIT_SET_BY_MESSAGE, LENGTH_FIXED},
     {"resend", WAITED_FOR("{leader_connect_delay}"), LENGTH_FIXED},
     {"exit", WAITED_FOR("{exit_delay}"), LENGTH_FIXED},

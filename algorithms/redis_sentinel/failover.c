@@ -129,20 +129,49 @@ static bool is_elected(struct sentinel *s, struct node *self)
 
 /* ---- The choice of a replica ----------------------------------------------------------------- */
 
-/* A replica that lost its master long before the master was down has old data. Differs from Redis:
- * a negative priority is Redis's 0, and a higher one is better. */
-static bool is_suitable(const struct sentinel *s, struct node *self, node_id id)
+static bool is_responsive(const struct sentinel *s, node_id id)
 {
     const struct sentinel_instance *i = sentinel_instance(s, id);
     const struct sentinel_instance *master = sentinel_instance(s, s->durable.sentinel.master);
     sim_ns info_max = master->down ? REPLICA_SILENCE_MAX : 3 * s->config->info_period;
+    return !i->down && i->connected && sentinel_since(s, i->answered_at) <= REPLICA_SILENCE_MAX
+           && sentinel_since(s, i->informed_at) <= info_max;
+}
+
+/* A replica that lost its master long before the master was down has old data. */
+static bool has_old_data(const struct sentinel *s, node_id id)
+{
+    const struct sentinel_instance *master = sentinel_instance(s, s->durable.sentinel.master);
     sim_ns link_down_max = 10 * s->config->down_after;
     if (master->down)
         link_down_max = sim_add(link_down_max, sentinel_since(s, master->down_since));
+    return sentinel_instance(s, id)->link_down > link_down_max;
+}
+
+/* Differs from Redis: a negative priority is Redis's 0, and a higher one is better. */
+static bool is_suitable(const struct sentinel *s, const struct node *self, node_id id)
+{
     sim_assert(id < s->servers);
-    return !i->down && i->connected && node_priority(self, id) >= 0
-           && sentinel_since(s, i->answered_at) <= REPLICA_SILENCE_MAX
-           && sentinel_since(s, i->informed_at) <= info_max && i->link_down <= link_down_max;
+    return is_responsive(s, id) && node_priority(self, id) >= 0 && !has_old_data(s, id);
+}
+
+/* Why select_replica() finds none, which Redis logs as -failover-abort-no-good-slave; or NULL. */
+static const char *lack_of_replica(const struct sentinel *s, const struct node *self)
+{
+    bool has_responsive = false, has_eligible = false;
+    for (node_id id = 0; id < s->servers; id++) {
+        if (id == s->durable.sentinel.master || !is_responsive(s, id))
+            continue;
+        if (is_suitable(s, self, id))
+            return NULL;
+        has_responsive = true;
+        has_eligible |= node_priority(self, id) >= 0;
+    }
+    if (has_eligible)
+        return "no replica may be promoted whose link to the master was down for more than 10 × "
+               "{down_after}";
+    return has_responsive ? "the priority of each responsive replica forbids its promotion"
+                          : "no replica responds";
 }
 
 /* compareSlavesForPromotion(). The last tie-breaker is the run id, which is random. */
@@ -330,6 +359,24 @@ void sentinel_watch_master(struct sentinel *s, struct node *self)
     }
     advance(s, self);
     ask_others(s, self, false);
+}
+
+const char *sentinel_obstacle(const struct sentinel *s, const struct node *self)
+{
+    if (s->tilt_since != SENTINEL_NEVER)
+        return "a pause or a jump of the clock began TILT mode, which lasts for {tilt_period}";
+    if (!sentinel_instance(s, s->durable.sentinel.master)->down
+        || s->failover > FAILOVER_SELECT_REPLICA)
+        return NULL;
+    if (!s->objectively_down)
+        return "fewer sentinels than {quorum} agree that the master is down";
+    /* Without a replica, the next attempt fails, too. So the wait for it is not the reason. */
+    const char *lack = lack_of_replica(s, self);
+    if (lack != NULL)
+        return lack;
+    const bool waits = s->failover == FAILOVER_NONE
+                       && sentinel_since(s, s->failover_started) < 2 * s->config->failover_timeout;
+    return waits ? "after an attempt, the next one waits for twice {failover_timeout}" : NULL;
 }
 
 bool sentinel_trusts_master(const struct sentinel *s)

@@ -299,18 +299,10 @@ static const struct timer_words timer_words[] = {
     {.timer = NULL},
 };
 
-static const char *obstacle(const void *state, const struct node *)
+static const char *obstacle(const void *state, const struct node *self)
 {
     const struct redis_sentinel_node *n = state;
-    const struct sentinel *s = &n->sentinel;
-    if (!n->is_sentinel)
-        return NULL;
-    if (s->tilt_since != SENTINEL_NEVER)
-        return "a pause or a jump of the clock began TILT mode, which lasts for {tilt_period}";
-    return s->objectively_down && s->failover == FAILOVER_NONE
-                   && sentinel_since(s, s->failover_started) < 2 * s->config->failover_timeout
-               ? "after an attempt, the next one waits for twice {failover_timeout}"
-               : NULL;
+    return n->is_sentinel ? sentinel_obstacle(&n->sentinel, self) : NULL;
 }
 
 static const struct algorithm_words words = {

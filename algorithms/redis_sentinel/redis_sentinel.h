@@ -228,6 +228,8 @@ void sentinel_publish_soon(struct sentinel *s);
 
 /* failover.c: votes, and the steps of a failover */
 void sentinel_watch_master(struct sentinel *s, struct node *self);
+/* As `obstacle` in sim/words.h. */
+const char *sentinel_obstacle(const struct sentinel *s, const struct node *self);
 /* Whether sentinel_watch_master() has nothing to do while the master answers. */
 bool sentinel_trusts_master(const struct sentinel *s);
 void sentinel_on_is_master_down(struct sentinel *s, struct node *self, node_id from,

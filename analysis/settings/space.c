@@ -10,6 +10,11 @@
 
 /* ---- Dimensions ------------------------------------------------------------------------------ */
 
+bool tune_range_is_narrow(const struct tune_setting *t)
+{
+    return t->kind == TUNE_RANGE && t->present.max - t->present.min < t->present.min / 2;
+}
+
 const struct tune_setting *tune_setting_of(const struct tune_space *space, const char *key)
 {
     for (unsigned i = 0; i < space->setting_count; i++)

@@ -59,6 +59,8 @@ bool tune_space_open(struct tune_space *space, const struct scenario *scenario,
 bool tune_has_space(const struct scenario *scenario);
 /* The setting with the longest default in the first dimension; NULL if that has no numbers. */
 const struct tune_setting *tune_timeout(const struct tune_space *space);
+/* Whether it is a range of times with less than half of the usual width, which is T to 2T. */
+bool tune_range_is_narrow(const struct tune_setting *setting);
 /* NULL if the key is not one of its settings. */
 const struct tune_setting *tune_setting_of(const struct tune_space *space, const char *key);
 /* ---- settings.c */

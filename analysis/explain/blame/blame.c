@@ -233,10 +233,29 @@ static void find_other_cause(struct counterfactuals *x, struct blame *b)
     }
 }
 
+/* A rare election disappears with any change. So a fault that no event points at, and that can at
+ * most have decided who leads, is no suspect once the cluster has recovered from it. */
+static struct suspects without_past(const struct run_record *record, const struct blame *b,
+                                    struct suspects all)
+{
+    if (b->symptom.kind != RUN_SYMPTOM_ELECTION && b->symptom.kind != RUN_SYMPTOM_NO_LEADER)
+        return all;
+    struct suspects kept = {.count = 0};
+    for (uint32_t i = 0; i < all.count; i++) {
+        if (all.ages[i] > time_scale_reach(record->scenario)
+            && fault_only_moves_leader(&record->result, all.faults[i]))
+            continue;
+        kept.faults[kept.count] = all.faults[i];
+        kept.ages[kept.count++] = all.ages[i];
+    }
+    return kept;
+}
+
 static void find_untraced(struct counterfactuals *x, struct blame *b)
 {
-    const struct suspects s = suspects_of(x->record, b, b->symptom.caused_by);
-    b->outcome = BLAME_SEVERAL;
+    const struct suspects all = suspects_of(x->record, b, b->symptom.caused_by);
+    const struct suspects s = without_past(x->record, b, all);
+    b->outcome = s.count == 0 && all.count > 0 ? BLAME_NO_FAULTS : BLAME_SEVERAL;
     for (uint32_t i = 0; i < s.count; i++) {
         if (without(x, s.faults[i], NO_FAULT) == NULL || confirm(x, b, s.faults[i]))
             return;

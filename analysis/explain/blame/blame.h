@@ -28,7 +28,7 @@ struct run_symptom {
 };
 
 enum blame_outcome {
-    BLAME_NO_FAULTS,   /* no fault had begun, so there is nothing to omit */
+    BLAME_NO_FAULTS,   /* no fault had begun, or all were long over */
     BLAME_CONFIRMED,   /* the symptom disappears without `fault` */
     BLAME_EITHER,      /* it disappears only without both `fault` and `second` */
     BLAME_UNCONFIRMED, /* it stays without `fault` */

@@ -62,6 +62,10 @@ static void put_evidence(FILE *out, const struct contributor_finding *f, bool om
 static void put_remarks(FILE *out, const struct scenario *s,
                         const struct contributor_list *contributors)
 {
+    const struct contributor *first = contributors->all;
+    if (first->kind == CONTRIBUTOR_RANGE)
+        fprintf(out, " A vote takes about %s, and the timeouts differ by at most %s.",
+                phrase_time(first->vote_time).text, phrase_time(first->width).text);
     const bool is_too_slow
         = s->algorithm->patience != NULL && times_round_trip(s) > time_scale_timeout(s);
     if (contributor_of_root(contributors, ROOT_DELAY) != NULL && is_too_slow)
@@ -109,6 +113,8 @@ void contributors_json(struct json *j, const char *of, const struct contributor_
             for (unsigned n = 0; n < f->contributors.all[k].present.count; n++)
                 override_write_json(j, f->contributors.all[k].present.all[n]);
         json_end(j, ']');
+        if (f->contributors.all->kind == CONTRIBUTOR_RANGE)
+            json_number(j, "vote_time_ns", f->contributors.all->vote_time);
         json_number(j, "affected_runs", f->seeds);
         json_number(j, "improved_runs", f->improved);
         json_end(j, '}');

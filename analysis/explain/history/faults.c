@@ -21,6 +21,13 @@ bool fault_does(const struct run_result *result, uint32_t fault, enum fault_effe
     return fault != NO_FAULT && (fault_kinds[result->faults[fault].kind]->effects & effect) != 0;
 }
 
+bool fault_only_moves_leader(const struct run_result *result, uint32_t fault)
+{
+    return fault_does(result, fault,
+                      FAULT_CRASHES | FAULT_SHUTS_DOWN | FAULT_PAUSES | FAULT_HANDS_OVER)
+           && !fault_does(result, fault, FAULT_ERASES);
+}
+
 uint32_t fault_entry(const struct scenario *s, uint32_t spec)
 {
     const struct hiccup_source *source = scenario_hiccup(s, spec);

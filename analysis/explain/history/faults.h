@@ -18,6 +18,9 @@ uint32_t fault_behind(const struct history *h, const struct record *r);
 /* Whether this kind of fault has the effect. NO_FAULT has none. */
 bool fault_does(const struct run_result *result, uint32_t fault, enum fault_effect effect);
 
+/* Whether it leaves nothing behind but another leader, once its nodes are back. NO_FAULT: false. */
+bool fault_only_moves_leader(const struct run_result *result, uint32_t fault);
+
 /* Whether the node is among the fault's targets. */
 bool fault_hits(const struct run_result *result, uint32_t fault, node_id node);
 

@@ -1,16 +1,14 @@
 #include "analysis/explain/outage/account.h"
 
 #include <stdlib.h>
-#include <string.h>
 
-#include "analysis/base/array.h"
 #include "analysis/base/memory.h"
 #include "analysis/explain/election/candidacy.h"
 #include "analysis/explain/election/wait_words.h"
 #include "analysis/explain/outage/blockers.h"
 #include "analysis/explain/outage/explain.h"
 #include "analysis/explain/outage/history.h"
-#include "analysis/explain/outage/storm_rounds.h"
+#include "analysis/explain/rounds/storm_rounds.h"
 #include "analysis/record/leaderships.h"
 #include "analysis/record/time_scale.h"
 #include "analysis/record/work.h"
@@ -22,6 +20,7 @@ struct accountant {
     const struct run_record *record;
     struct account *account;
     uint32_t blamed, second; /* faults, as in struct blame */
+    const struct outage_history *recorded; /* of the time that is being booked; or NULL */
     const struct history *history;
     uint32_t facts;       /* the enum wait_fact about the outage */
     bool store_was_wiped; /* before the outage's election, so no lease had to expire */
@@ -37,68 +36,46 @@ static bool is_one_of(const struct record *r, uint64_t kinds)
 
 /* ---- Parts ----------------------------------------------------------------------------------- */
 
-static void add_node(struct outage_part *part, node_id node)
-{
-    uint32_t place = 0;
-    if (node == NODE_NONE || part->node_count > PART_NODES_MAX)
-        return;
-    while (place < part->node_count && part->nodes[place] < node)
-        place++;
-    if (place < part->node_count && part->nodes[place] == node)
-        return;
-    if (part->node_count++ == PART_NODES_MAX)
-        return;
-    memmove(part->nodes + place + 1, part->nodes + place,
-            (part->node_count - 1 - place) * sizeof *part->nodes);
-    part->nodes[place] = node;
-}
-
-/* Nodes with different options wait for different times, so they share no part. */
-static bool have_one_name(const struct run_record *record, const struct outage_part *part,
-                          const struct outage_part *piece)
-{
-    const struct scenario *s = record->scenario;
-    if (part->kind == PART_NO_QUORUM && piece->kind == PART_NO_QUORUM)
-        return outage_faults_share_entry(record, part->fault, piece->fault)
-               && strcmp(part->words, piece->words) == 0;
-    if (part->kind != piece->kind || part->fault != piece->fault)
-        return false;
-    if (part->kind != PART_WAIT)
-        return true;
-    const bool is_same_wait = part->words == piece->words && part->timer == piece->timer
-                              && part->is_after_candidacy == piece->is_after_candidacy;
-    return is_same_wait
-           && memcmp(s->configs[part->owner], s->configs[piece->owner], s->algorithm->config_size)
-                  == 0;
-}
-
-/* Adds the time to the part with the name of `piece`. Nodes can be NODE_NONE. */
-static void book(struct accountant *a, struct outage_part piece, struct sim_range time,
-                 node_id node, node_id peer)
-{
-    struct account *account = a->account;
-    size_t i = 0;
-    if (time.max <= time.min)
-        return;
-    if (account->other_count > 0 && piece.kind != PART_UNTIL_FAULT)
-        piece.fault = NO_FAULT; /* else each occurrence of a fault would take a row */
-    while (i < account->count && !have_one_name(a->record, &account->parts[i], &piece))
-        i++;
-    piece.begin = time.min;
-    if (i == account->count)
-        ARRAY_APPEND(&account->arena, account->parts, account->count, piece);
-    struct outage_part *part = &account->parts[i];
-    part->begin = time.min < part->begin ? time.min : part->begin;
-    part->duration += time.max - time.min;
-    part->pieces++;
-    part->has_more_faults |= part->fault != piece.fault;
-    add_node(part, node);
-    add_node(part, peer);
-}
-
 static struct outage_part piece_of(enum part_kind kind, uint32_t fault)
 {
     return (struct outage_part){.kind = kind, .fault = fault};
+}
+
+/* Whether the piece says only that time has passed, and not what the cluster lacked meanwhile. */
+static bool lacks_reason(const struct outage_part *piece)
+{
+    static const bool is_bare[PART_REST + 1] = {[PART_UNDECIDED] = true,
+                                                [PART_UNTIL_FAULT] = true,
+                                                [PART_HINDERED] = true,
+                                                [PART_WITH_LEADER] = true,
+                                                [PART_REST] = true};
+    return piece->kind == PART_WAIT ? piece->words == NULL : is_bare[piece->kind];
+}
+
+/* Books the time of a piece. Where it lacks a reason, the obstacles of that time take its place.
+ * Nodes can be NODE_NONE. */
+static void book(struct accountant *a, struct outage_part piece, struct sim_range time,
+                 node_id node, node_id peer)
+{
+    const size_t count
+        = a->recorded != NULL && lacks_reason(&piece) ? a->recorded->obstruction_count : 0;
+    for (size_t i = 0; i < count; i++) {
+        const struct obstruction *o = &a->recorded->obstructions[i];
+        const struct sim_range both = {o->time.min > time.min ? o->time.min : time.min,
+                                       o->time.max < time.max ? o->time.max : time.max};
+        if (both.max <= both.min)
+            continue;
+        const bool ends_with_fault = piece.kind == PART_UNTIL_FAULT && both.max == time.max;
+        struct outage_part named
+            = piece_of(PART_OBSTACLE, ends_with_fault ? piece.fault : NO_FAULT);
+        named.words = arena_format(&a->account->arena, "%s", o->words);
+        named.setting = o->setting;
+        account_add(a->account, a->record, piece, (struct sim_range){time.min, both.min}, node,
+                    peer);
+        account_add(a->account, a->record, named, both, NODE_NONE, NODE_NONE);
+        time.min = both.max;
+    }
+    account_add(a->account, a->record, piece, time, node, peer);
 }
 
 static void book_time(struct accountant *a, enum part_kind kind, uint32_t fault, sim_ns from,
@@ -211,6 +188,24 @@ static struct sim_range book_pause(struct accountant *a, const struct record *r,
     return (struct sim_range){time.min, from};
 }
 
+/* A candidate repeats its rounds while TCP holds its requests back, whatever its timeout is. */
+static void book_timer(struct accountant *a, struct timer_wait wait, const struct record *set,
+                       const struct record *fired, struct sim_range time)
+{
+    const struct scenario *s = a->record->scenario;
+    const struct sim_range recently = {set->at - time_scale_reach(s), set->at};
+    const struct record *candidacy
+        = (wait.facts & (WAIT_CAMPAIGNS | WAIT_SET_BY_CANDIDACY)) != 0
+              ? history_last(a->history, fired->node, CANDIDACIES, recently)
+              : NULL;
+    const struct record *hold
+        = candidacy != NULL ? outage_held_request(s, a->history, candidacy, fired) : NULL;
+    if (hold != NULL)
+        book(a, piece_of(PART_RETRANSMISSIONS, if_blamed(a, hold)), time, hold->node, hold->peer);
+    else
+        book_wait(a, wait, time);
+}
+
 /* The later record names the time between the two. */
 static void book_step(struct accountant *a, sim_ns *totals, const struct record *earlier,
                       const struct record *r)
@@ -218,7 +213,7 @@ static void book_step(struct accountant *a, sim_ns *totals, const struct record 
     const struct sim_range time = book_pause(a, r, time_between(a, earlier, r));
     switch (r->kind) {
     case RECORD_TIMER_FIRED:
-        book_wait(a, wait_of(a, totals, earlier, r), time);
+        book_timer(a, wait_of(a, totals, earlier, r), earlier, r, time);
         return;
     case RECORD_DELIVERED:
     case RECORD_LOST:
@@ -373,9 +368,9 @@ static void book_blockage(struct accountant *a, const struct blockage *b, struct
     }
 }
 
-static void book_periods(struct accountant *a, const struct outage *outage,
-                         const struct outage_history *recorded)
+static void book_periods(struct accountant *a, const struct outage *outage)
 {
+    const struct outage_history *recorded = a->recorded;
     sim_ns at = outage->begin;
     struct blocker blocker = {.since = TIME_NONE};
     for (size_t i = 0; i < recorded->blockage_count; i++) {
@@ -418,10 +413,12 @@ static bool book_outage(struct accountant *a, const struct outage_row *row, stru
     a->store_was_wiped
         = election != NULL
           && fault_that_wiped_store(a->record->scenario, result, election) != NO_FAULT;
+    a->recorded = &recorded;
     a->history = &recorded.history;
     a->facts = row->cause == OUTAGE_STOP || row->cause == OUTAGE_TRANSFER ? WAIT_AFTER_HANDOVER : 0;
     if (good)
-        book_periods(a, &outage, &recorded);
+        book_periods(a, &outage);
+    a->recorded = NULL;
     a->history = NULL;
     outage_history_clear(&recorded);
     return good;
@@ -485,17 +482,18 @@ static bool book_with_leader(struct accountant *a, const struct outage *outage, 
     const struct sim_range period = {at, outage->end};
     const uint32_t fault = at == outage->begin ? a->blamed : NO_FAULT;
     struct sim_range wait = {period.max, period.max};
-    bool good = true;
+    struct outage_history recorded = {.blockage_count = 0};
     /* In a shorter time, the client may not have tried. */
-    if (!outage->open && period.max - at > 2 * a->record->scenario->workload.interval) {
-        struct outage_history recorded;
-        a->period = period;
-        good = outage_history_find(a->record, period, &recorded, failure);
-        wait = good ? book_stall(a, &recorded.history) : wait;
-        outage_history_clear(&recorded);
-    }
+    const bool is_long = period.max - at > 2 * a->record->scenario->workload.interval;
+    const bool good = !is_long || outage_history_find(a->record, period, &recorded, failure);
+    a->period = period;
+    if (good && is_long && !outage->open)
+        wait = book_stall(a, &recorded.history);
+    a->recorded = &recorded;
     book_time(a, PART_WITH_LEADER, fault, at, wait.min);
     book_time(a, PART_WITH_LEADER, fault, wait.max, period.max);
+    a->recorded = NULL;
+    outage_history_clear(&recorded);
     return good;
 }
 

@@ -23,6 +23,7 @@ enum part_kind {
     PART_PAUSE,
     PART_PROCESS,     /* it was starting, or shutting down */
     PART_NO_QUORUM,   /* too few nodes for any leader */
+    PART_OBSTACLE,    /* the nodes said why none could lead, fail over or finish writes */
     PART_HINDERED,    /* elections failed for as long as a fault lasted */
     PART_ROUNDS,      /* of a storm, one for each piece */
     PART_UNTIL_FAULT, /* the recovery began with a fault, or with its end */
@@ -43,7 +44,7 @@ struct outage_part {
     uint32_t node_count;           /* above PART_NODES_MAX: there are more */
     uint32_t fault;                /* a row of the result, or NO_FAULT */
     bool has_more_faults;          /* of PART_NO_QUORUM: other occurrences of the same entry */
-    const char *words;             /* of wait_words_of() or quorum_loss_reason(); or NULL */
+    const char *words;             /* of a wait, a lost quorum or an obstruction; or NULL */
     uint32_t timer;                /* of PART_WAIT */
     node_id owner;                 /* of PART_WAIT: see wait_owner() */
     bool is_after_candidacy;       /* of PART_WAIT */
@@ -79,6 +80,10 @@ bool account_of_several(const struct run_record *record, const struct outage *ou
                         struct failure *failure);
 void account_clear(struct account *account);
 
+/* For account_find(): adds the time to the part with the name of `piece`. A node can be
+ * NODE_NONE. */
+void account_add(struct account *account, const struct run_record *record, struct outage_part piece,
+                 struct sim_range time, node_id node, node_id peer);
 /* For account_find(): orders the parts, which add up to `length`, and forms "the rest". */
 void account_gather_rest(struct account *account, sim_ns length);
 /* For account_find(): sets `what` and `setting` of each part. */

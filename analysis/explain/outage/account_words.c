@@ -72,6 +72,14 @@ static const struct {
     [PART_REST] = {"the rest", .after = ""},
 };
 
+static void put_until(FILE *out, const char *before, const struct run_record *record,
+                      const struct outage_part *part)
+{
+    const bool began = record->result.faults[part->fault].begin >= part->begin + part->duration;
+    fprintf(out, "%suntil %s %s", before, fault_occurrence_name(record, part->fault).text,
+            began ? "began" : "ended");
+}
+
 static void put_part(FILE *out, const struct run_record *record, const struct outage_part *part)
 {
     const struct scenario *s = record->scenario;
@@ -79,12 +87,14 @@ static void put_part(FILE *out, const struct run_record *record, const struct ou
     case PART_WAIT:
         put_wait(out, s, part);
         return;
-    case PART_UNTIL_FAULT: {
-        const bool began = record->result.faults[part->fault].begin >= part->begin + part->duration;
-        fprintf(out, "until %s %s", fault_occurrence_name(record, part->fault).text,
-                began ? "began" : "ended");
+    case PART_UNTIL_FAULT:
+        put_until(out, "", record, part);
         return;
-    }
+    case PART_OBSTACLE:
+        fputs(part->words, out);
+        if (part->fault != NO_FAULT)
+            put_until(out, ", ", record, part);
+        return;
     case PART_UNEXAMINED:
         fprintf(out, "%s not examined, because the number of runs is limited",
                 phrase_counted(part->pieces, "outage").text);
@@ -129,7 +139,7 @@ void account_put_into_words(struct account *account, const struct run_record *re
                                   is_repeated(account, part) ? ", after the first candidacy" : "");
         if (part->kind == PART_WAIT && part->words != NULL)
             part->setting = wait_setting(record->scenario, part->words);
-        else
+        else if (part->kind != PART_OBSTACLE)
             part->setting = words_of_kinds[part->kind].setting;
     }
 }
@@ -174,10 +184,34 @@ void account_print(FILE *out, const struct scenario *scenario, const struct acco
 
 void account_json(struct json *j, const struct account *account)
 {
+    static const char *const kinds[] = {
+        [PART_WAIT] = "wait",
+        [PART_MESSAGES] = "messages",
+        [PART_RETRANSMISSIONS] = "retransmissions",
+        [PART_HOLD] = "hold",
+        [PART_BUSY] = "busy",
+        [PART_WARM_UP] = "warm_up",
+        [PART_KILLED_WARM_UP] = "killed_warm_up",
+        [PART_FAILED_WARM_UP] = "failed_warm_up",
+        [PART_HANG] = "hang",
+        [PART_DISK] = "disk",
+        [PART_PAUSE] = "pause",
+        [PART_PROCESS] = "process",
+        [PART_NO_QUORUM] = "no_quorum",
+        [PART_OBSTACLE] = "obstacle",
+        [PART_HINDERED] = "hindered",
+        [PART_ROUNDS] = "rounds",
+        [PART_UNTIL_FAULT] = "until_fault",
+        [PART_UNDECIDED] = "undecided",
+        [PART_WITH_LEADER] = "with_leader",
+        [PART_UNEXAMINED] = "unexamined",
+        [PART_REST] = "rest",
+    };
     json_begin(j, "outage_parts", '[');
     for (size_t i = 0; i < account->count; i++) {
         json_begin(j, NULL, '{');
         json_number(j, "duration_ns", account->parts[i].duration);
+        json_text(j, "kind", kinds[account->parts[i].kind]);
         json_text(j, "what", account->parts[i].what);
         json_text(j, "setting", account->parts[i].setting);
         json_end(j, '}');

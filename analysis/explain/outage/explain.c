@@ -8,6 +8,7 @@
 #include "analysis/explain/election/explain.h"
 #include "analysis/explain/election/headline.h"
 #include "analysis/explain/history/replay.h"
+#include "analysis/explain/history/start.h"
 #include "analysis/explain/lock/words.h"
 #include "analysis/explain/outage/fenced.h"
 #include "analysis/explain/outage/obstacles.h"

@@ -25,9 +25,6 @@ uint32_t outage_total(const struct run_record *record);
 /* The number must be below that total. */
 struct outage outage_of(const struct run_record *record, uint32_t number);
 
-/* Whether the first leader never came, or took far longer than an election. */
-bool outage_start_failed(const struct run_record *record);
-
 /* Whether a leader that lacks replicas only refuses writes, and keeps its role. */
 bool outage_can_be_refusal(const struct scenario *scenario);
 /* Whether this row is no real election: such a leader has only begun to accept writes again. */

@@ -1,9 +1,11 @@
 #include "analysis/explain/outage/history.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "algorithms/shared/waits.h"
 #include "analysis/base/array.h"
+#include "analysis/base/memory.h"
 #include "analysis/explain/history/delivery.h"
 #include "analysis/explain/history/replay.h"
 #include "analysis/record/leaderships.h"
@@ -17,13 +19,24 @@
 /* The events that can make or break a quorum. */
 #define CHANGES (PROCESS_CHANGES | INTEREST(CONNECTIVITY) | INTEREST(MEMBER))
 
+/* How often the nodes are asked for their obstacles during one outage, at most. */
+static constexpr sim_ns SAMPLES_MAX = 500;
+/* An obstruction that lasts less than 1/20 of the outage may be a step of an ordinary election. */
+static constexpr sim_ns BRIEF_SHARE = 20;
+
+/* These are recorded before their event changes a node. */
+#define BEFORE_EVENTS (FAULT_EVENTS | INTEREST(TIMER_FIRED) | INTEREST(DELIVERED))
+
 struct watcher {
+    const struct run_record *record;
     struct outage_history *found;
     struct observer history;
     struct sim_range outage;
     sim_ns changed_at;   /* the last change that count_nodes() has not seen in full; or TIME_NONE */
     uint32_t fault;      /* as in a record: the last one behind a change */
     bool follows_change; /* the last record was a change */
+    sim_ns previous_at;  /* of the last record */
+    struct obstruction sampled; /* it lasts until the last sample, and may have no words */
 };
 
 static struct blockage *open_blockage(const struct outage_history *found)
@@ -86,6 +99,37 @@ static void watch_quorum(struct watcher *t, const struct world *w, const struct 
         t->changed_at = TIME_NONE;
 }
 
+static void keep_sampled(struct watcher *t)
+{
+    struct outage_history *found = t->found;
+    const sim_ns length = t->sampled.time.max - t->sampled.time.min;
+    if (t->sampled.words != NULL && length >= (t->outage.max - t->outage.min) / BRIEF_SHARE)
+        ARRAY_APPEND(&found->arena, found->obstructions, found->obstruction_count, t->sampled);
+}
+
+/* The state before the first event of an instant stands for the time since the last sample. */
+static void sample_obstacles(struct watcher *t, const struct world *w, sim_ns at)
+{
+    struct obstruction now = obstruction_now(&t->found->arena, t->record, w);
+    now.time = (struct sim_range){t->sampled.time.max, at};
+    if (now.words != NULL && t->sampled.words != NULL && strcmp(now.words, t->sampled.words) == 0)
+        now.time.min = t->sampled.time.min;
+    else
+        keep_sampled(t);
+    t->sampled = now;
+}
+
+static void watch_obstacles(struct watcher *t, const struct world *w, const struct record *r)
+{
+    const bool begins_instant = r->at > t->previous_at && (BEFORE_EVENTS >> r->kind & 1) != 0;
+    t->previous_at = r->at;
+    if (!begins_instant || r->at <= t->outage.min || r->at > t->outage.max)
+        return;
+    const sim_ns interval = (t->outage.max - t->outage.min) / SAMPLES_MAX;
+    if (r->at - t->sampled.time.max >= interval || (FAULT_EVENTS >> r->kind & 1) != 0)
+        sample_obstacles(t, w, r->at);
+}
+
 static uint32_t facts_of(struct node_view view)
 {
     if (view.role == ROLE_FOLLOWER)
@@ -98,6 +142,7 @@ static void on_record(void *context, const struct world *w, const struct record 
     struct watcher *t = context;
     struct record kept = *r;
     watch_quorum(t, w, r);
+    watch_obstacles(t, w, r);
     if (r->kind == RECORD_TIMER_FIRED && r->at >= t->outage.min && r->at <= t->outage.max) {
         kept.flags = facts_of(world_view(w, r->node));
         kept.flags |= world_store_lacks_leader(w) ? WAIT_STORE_LACKS_LEADER : 0;
@@ -110,6 +155,9 @@ static void on_end(void *context, const struct world *w, sim_ns at)
     struct watcher *t = context;
     if (t->changed_at != TIME_NONE && at <= t->outage.max)
         count_nodes(t, w, t->changed_at);
+    if (at == t->outage.max && at > t->sampled.time.max)
+        sample_obstacles(t, w, at);
+    keep_sampled(t);
     for (size_t i = 0; i < t->found->blockage_count; i++) {
         struct record named = {.fault = t->found->blockages[i].fault};
         if (world_scenario(w)->hiccup_count > 0)
@@ -128,10 +176,12 @@ bool outage_history_find(const struct run_record *record, struct sim_range outag
         = (struct outage_history){.history = {.from = outage.min > reach ? outage.min - reach : 0,
                                               .to = sim_add(outage.max, 1),
                                               .recent_max = RECORDS_MAX}};
-    struct watcher t = {.found = found,
+    struct watcher t = {.record = record,
+                        .found = found,
                         .history = history_observer(&found->history),
                         .outage = outage,
-                        .changed_at = TIME_NONE};
+                        .changed_at = TIME_NONE,
+                        .sampled.time = {outage.min, outage.min}};
     const struct observer observer = {&t, t.history.interest, on_record, on_end};
     return replay_observed(record, &observer, failure);
 }
@@ -234,6 +284,37 @@ sim_ns outage_begin_of_repeats(const struct history *h, const struct record *fir
         begin = set == NULL ? h->from : set->at;
     }
     return begin > since ? begin : since;
+}
+
+static bool runs_at(const struct history *h, node_id node, sim_ns at)
+{
+    const struct record *last
+        = history_last_change(h, node, INTEREST(STARTED) | INTEREST(CRASHED), at);
+    return last != NULL && last->kind == RECORD_STARTED;
+}
+
+const struct record *outage_held_request(const struct scenario *s, const struct history *h,
+                                         const struct record *candidacy, const struct record *fired)
+{
+    bool *is_reached = memory_array(s->nodes + s->services, sizeof *is_reached);
+    uint32_t reached = 1; /* the candidate itself */
+    for (const struct record *r = candidacy; r < fired; r++)
+        if (r->kind == RECORD_DELIVERED && r->peer == fired->node && !is_reached[r->node]) {
+            is_reached[r->node] = true;
+            reached++;
+        }
+    const struct record *found = NULL;
+    for (const struct record *r = candidacy; r < fired && found == NULL && reached <= s->nodes / 2;
+         r++) {
+        const bool is_to_member
+            = r->kind == RECORD_SENT && r->node == fired->node && r->peer < s->nodes;
+        const struct record *hold = is_to_member ? message_hold(h, r) : NULL;
+        if (hold != NULL && hold->flags != 0 && !is_reached[r->peer]
+            && runs_at(h, r->peer, fired->at))
+            found = hold;
+    }
+    free(is_reached);
+    return found;
 }
 
 /* The likeliest kinds come first. */

@@ -1,9 +1,10 @@
-/* Repeats a run, and keeps what the account of one outage needs: its records, and the periods in
- * which too few nodes were up and connected for any leader. */
+/* Repeats a run, and keeps what the account of one outage needs: its records, the periods in
+ * which too few nodes were up and connected for any leader, and those with other obstacles. */
 #ifndef CONCLAVE_EXPLAIN_OUTAGE_HISTORY_H
 #define CONCLAVE_EXPLAIN_OUTAGE_HISTORY_H
 
 #include "analysis/explain/history/faults.h"
+#include "analysis/explain/outage/obstacles.h"
 #include "analysis/explain/outage/quorum_loss.h"
 #include "scenarios/language/text/arena.h"
 
@@ -21,6 +22,8 @@ struct outage_history {
     struct history history;
     struct blockage *blockages; /* in order, in `arena` */
     size_t blockage_count;
+    struct obstruction *obstructions; /* in order, in `arena`; brief ones are left out */
+    size_t obstruction_count;
     struct arena arena;
 };
 
@@ -49,6 +52,12 @@ const struct record *outage_cause_of(const struct run_record *record, const stru
                                      const struct record *r);
 /* Whether two faults are the same, or of the same entry of `faults`. Each can be NO_FAULT. */
 bool outage_faults_share_entry(const struct run_record *record, uint32_t one, uint32_t other);
+/* If the requests of a candidacy had reached no majority when a timer of its node fired: the
+ * hold of one that TCP was still retransmitting to a running member. Else NULL. */
+const struct record *outage_held_request(const struct scenario *s, const struct history *h,
+                                         const struct record *candidacy,
+                                         const struct record *fired);
+
 /* The event that made a leader usable at this time; or NULL. */
 const struct record *outage_recovery_at(const struct history *h, sim_ns at);
 

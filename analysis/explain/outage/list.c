@@ -2,7 +2,6 @@
 
 #include "analysis/explain/outage/explain.h"
 #include "analysis/record/leaderships.h"
-#include "analysis/record/time_scale.h"
 #include "analysis/record/work.h"
 #include "analysis/runner/summary/own_words.h"
 #include "sim/cluster/needs.h"
@@ -25,13 +24,6 @@ struct outage outage_of(const struct run_record *record, uint32_t number)
     const struct write_outage *row = &r->write_outages[number - r->outage_count];
     return (struct outage){number, OUTAGE_OF_WRITES, row->begin, row->end,
                            r->clients->outage_is_open && number + 1 == outage_total(record)};
-}
-
-bool outage_start_failed(const struct run_record *record)
-{
-    const struct outage_row *start = &record->result.outages[0];
-    const sim_ns with_leader = work_delay_in(&record->result, (struct sim_range){0, start->end});
-    return start->open || start->end - with_leader > time_scale_reach(record->scenario);
 }
 
 /* If services elect the leader, the members that it needs are not voters, but replicas. */

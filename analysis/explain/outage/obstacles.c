@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/base/join.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/election/cause.h"
@@ -21,7 +22,6 @@
 enum part { PART_ABSENT, PART_LEADER, PART_MEMBER, PART_SERVICE, PART_COUNT };
 
 struct obstacles {
-    sim_ns at;
     uint32_t count;
     enum part parts[NAMED_MAX];
     const char *reasons[NAMED_MAX];
@@ -94,10 +94,26 @@ static bool print_followed_leader(FILE *out, const struct run_record *record, no
     return true;
 }
 
+/* For a node that is awake. What a member remembers of the store is outdated once it has lost the
+ * store. Services watch only whether the leader responds, and not whether it is usable. */
+static const char *reason_of(const struct world *w, node_id id, enum part part)
+{
+    const struct scenario *s = world_scenario(w);
+    const bool needs_store = part == PART_MEMBER && needs_of(s).what == NEEDS_STORE;
+    if (needs_store && !world_can_lead(w, id) && !world_is_slow(w, id))
+        return "the store is unreachable";
+    const char *own = world_obstacle(w, id);
+    if (own != NULL || part != PART_SERVICE || own_words(s)->voting_services == NULL)
+        return own;
+    const node_id leader = world_newest_leader(w);
+    const bool responds
+        = leader != NODE_NONE && world_acts(w, leader) && world_passes_both_ways(w, id, leader);
+    return responds ? "the unusable leader still responds to them" : NULL;
+}
+
 static void ask(void *context, const struct world *w)
 {
     struct obstacles *o = context;
-    o->stale = followed_leader_now(w);
     for (node_id id = 0; id < o->count; id++) {
         if (!is_awake(w, id))
             continue;
@@ -109,14 +125,12 @@ static void ask(void *context, const struct world *w)
         o->parts[id] = id >= world_scenario(w)->nodes ? PART_SERVICE
                        : leads                        ? PART_LEADER
                                                       : PART_MEMBER;
-        o->reasons[id] = world_obstacle(w, id);
+        o->reasons[id] = reason_of(w, id, o->parts[id]);
         o->followed[id] = world_view(w, id).leader;
         o->awake[o->parts[id]]++;
-        const bool lacks_store = o->parts[id] == PART_MEMBER
-                                 && needs_of(world_scenario(w)).what == NEEDS_STORE
-                                 && !world_can_lead(w, id);
-        o->hindered[o->parts[id]] += o->reasons[id] != NULL || lacks_store;
+        o->hindered[o->parts[id]] += o->reasons[id] != NULL;
     }
+    o->stale = followed_leader_now(w);
 }
 
 /* A member that cannot lead is no obstacle while another member can. */
@@ -132,44 +146,82 @@ static bool are_alike(const struct obstacles *o, node_id a, node_id b)
     return o->parts[a] == o->parts[b] && o->reasons[a] == o->reasons[b];
 }
 
-/* Writes nothing unless `first` is the first node with its reason. */
-static void print_group(FILE *out, const struct obstacles *o, const struct scenario *s,
-                        node_id first)
+/* Whether the node is the first one with its reason, and that reason blocks the cluster. */
+static bool begins_group(const struct obstacles *o, const struct scenario *s, node_id first)
+{
+    for (node_id id = 0; id < first; id++)
+        if (are_alike(o, id, first))
+            return false;
+    return o->reasons[first] != NULL && blocks(o, s, o->parts[first]);
+}
+
+static void put_group(FILE *out, const struct obstacles *o, const struct scenario *s, node_id first)
 {
     static const char *const could_not[PART_COUNT] = {
         [PART_LEADER] = " was the leader, but could not finish writes: ",
         [PART_MEMBER] = " could not become leader: ",
-        [PART_SERVICE] = " could not begin a failover: ",
+        [PART_SERVICE] = " could not fail over: ",
     };
     uint32_t count = 0, told = 0;
-    for (node_id id = 0; id < o->count; id++) {
-        if (id < first && are_alike(o, id, first))
-            return;
+    for (node_id id = first; id < o->count; id++)
         count += are_alike(o, id, first);
-    }
-    fprintf(out, " At %s, ", phrase_instant(o->at).text);
     for (node_id id = first; id < o->count; id++)
         if (are_alike(o, id, first))
             fprintf(out, "%s%s", join_separator(told++, count, " and "), phrase_node(s, id).text);
     wording_put(out, &s->wording, could_not[o->parts[first]]);
     const node_id named = o->followed[first] != NODE_NONE ? o->followed[first] : first;
     own_words_put(out, s, wait_owner(s, o->reasons[first], named, o->holder), o->reasons[first]);
-    fputc('.', out);
+}
+
+/* Before the nodes are asked. A cluster that is too large has none to ask. */
+static struct obstacles obstacles_at(const struct run_record *record, sim_ns at)
+{
+    const uint32_t count = record->scenario->nodes + record->scenario->services;
+    return (struct obstacles){.count = count <= NAMED_MAX ? count : 0,
+                              .stale = NODE_NONE,
+                              .holder = holder_before(&record->result, at)};
+}
+
+struct obstruction obstruction_now(struct arena *arena, const struct run_record *record,
+                                   const struct world *w)
+{
+    const struct scenario *s = record->scenario;
+    struct obstacles o = obstacles_at(record, world_now(w));
+    struct obstruction found = {.words = NULL};
+    if (o.count > 0)
+        ask(&o, w);
+    struct builder b;
+    FILE *out = NULL;
+    for (node_id id = 0; id < o.count; id++) {
+        if (!begins_group(&o, s, id))
+            continue;
+        if (out == NULL)
+            out = builder_open(&b, arena);
+        else
+            fputs("; ", out);
+        put_group(out, &o, s, id);
+        if (found.setting == NULL)
+            found.setting = wait_setting(s, o.reasons[id]);
+    }
+    if (out != NULL)
+        found.words = builder_close(&b);
+    return found;
 }
 
 bool obstacles_print(FILE *out, const struct run_record *record, sim_ns at, struct failure *failure)
 {
     const struct scenario *s = record->scenario;
-    struct obstacles o = {.at = at,
-                          .count = s->nodes + s->services,
-                          .stale = NODE_NONE,
-                          .holder = holder_before(&record->result, at)};
-    if (o.count > NAMED_MAX)
+    struct obstacles o = obstacles_at(record, at);
+    if (o.count == 0)
         return true;
     if (!replay_inspect(record, at, ask, &o, failure))
         return false;
-    for (node_id id = 0; id < o.count; id++)
-        if (o.reasons[id] != NULL && blocks(&o, s, o.parts[id]))
-            print_group(out, &o, s, id);
+    for (node_id id = 0; id < o.count; id++) {
+        if (!begins_group(&o, s, id))
+            continue;
+        fprintf(out, " At %s, ", phrase_instant(at).text);
+        put_group(out, &o, s, id);
+        fputc('.', out);
+    }
     return o.stale == NODE_NONE || print_followed_leader(out, record, o.stale, at, failure);
 }

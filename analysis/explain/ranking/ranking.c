@@ -6,7 +6,8 @@
 #include "analysis/base/memory.h"
 #include "analysis/explain/history/faults.h"
 #include "analysis/explain/outage/explain.h"
-#include "analysis/explain/outage/storm_rounds.h"
+#include "analysis/explain/ranking/nearness.h"
+#include "analysis/explain/rounds/storm_rounds.h"
 #include "analysis/problems/needed.h"
 #include "analysis/problems/sums.h"
 #include "analysis/record/labels.h"
@@ -72,44 +73,6 @@ static bool cost_without(struct search *s, struct omission omission, struct cost
 
 /* ---- Entries --------------------------------------------------------------------------------- */
 
-bool ranked_entry_has(const struct ranked_entry *entry, const struct run_record *record,
-                      uint32_t fault)
-{
-    return fault != NO_FAULT && record->result.faults[fault].miss == MISS_NONE
-           && fault_entry(record->scenario, record->result.faults[fault].spec) == entry->spec;
-}
-
-static sim_ns overlap_of(struct sim_range a, struct sim_range b)
-{
-    const sim_ns from = a.min > b.min ? a.min : b.min, to = a.max < b.max ? a.max : b.max;
-    return to > from ? to - from : 0;
-}
-
-static struct sim_range influence_of(const struct run_record *record, uint32_t fault)
-{
-    const struct fault_row *f = &record->result.faults[fault];
-    const uint32_t lasting = FAULT_ADDS | FAULT_PROMOTES | FAULT_REMOVES;
-    const sim_ns end = (fault_kinds[f->kind]->effects & lasting) != 0
-                           ? SIM_FOREVER
-                           : fault_end(&record->result, fault);
-    return (struct sim_range){f->begin, sim_add(end, time_scale_reach(record->scenario))};
-}
-
-sim_ns ranked_entry_overlap(const struct ranked_entry *entry, const struct run_record *record,
-                            struct sim_range period)
-{
-    const struct run_result *r = &record->result;
-    sim_ns sum = 0;
-    for (uint32_t i = 0; i < r->fault_count && r->faults[i].begin < period.max; i++) {
-        if (!ranked_entry_has(entry, record, i))
-            continue;
-        const struct sim_range influence = influence_of(record, i);
-        sum += overlap_of(influence, period);
-        period.min = influence.max > period.min ? influence.max : period.min; /* count it once */
-    }
-    return sum;
-}
-
 static int by_exposure(const void *a, const void *b)
 {
     const struct ranked_entry *x = a, *y = b;
@@ -127,33 +90,6 @@ static int by_cost(const void *a, const void *b)
     return by_exposure(a, b);
 }
 
-/* The outages of one kind that have not ended yet, in the order of time. */
-struct outage_cursor {
-    const struct run_record *record;
-    uint32_t next, end;
-};
-
-/* Successive periods must not begin earlier. */
-static sim_ns downtime_within(struct outage_cursor *c, struct sim_range period)
-{
-    sim_ns sum = 0;
-    while (c->next < c->end && outage_of(c->record, c->next).end <= period.min)
-        c->next++;
-    for (uint32_t i = c->next; i < c->end && outage_of(c->record, i).begin < period.max; i++) {
-        const struct outage o = outage_of(c->record, i);
-        sum = sim_add(sum, overlap_of(period, (struct sim_range){o.begin, o.end}));
-    }
-    return sum;
-}
-
-/* Successive periods must not begin earlier. *next is the first election that can be in one. */
-static bool has_election_within(const struct run_result *r, uint32_t *next, struct sim_range period)
-{
-    while (*next < r->election_count && r->elections[*next].started < period.min)
-        ++*next;
-    return *next < r->election_count && r->elections[*next].started <= period.max;
-}
-
 /* `entries` has a place for each spec. Returns the number of entries that took effect, which come
  * first, in the order in which to test them. */
 static uint32_t list_entries(const struct search *s, struct ranked_entry *entries)
@@ -163,7 +99,7 @@ static uint32_t list_entries(const struct search *s, struct ranked_entry *entrie
     const uint32_t first_outage = s->ranking->includes_start ? 0 : 1;
     struct outage_cursor of_leader = {record, first_outage, r->outage_count};
     struct outage_cursor of_writes = {record, r->outage_count, outage_total(record)};
-    for (uint32_t i = 0, election = 0; i < r->fault_count; i++) {
+    for (uint32_t i = 0; i < r->fault_count; i++) {
         struct ranked_entry *e = &entries[fault_entry(record->scenario, r->faults[i].spec)];
         if (r->faults[i].miss != MISS_NONE)
             continue;
@@ -172,17 +108,13 @@ static uint32_t list_entries(const struct search *s, struct ranked_entry *entrie
         const struct sim_range influence = influence_of(record, i);
         e->exposure = sim_add(e->exposure, downtime_within(&of_leader, influence));
         e->exposure = sim_add(e->exposure, downtime_within(&of_writes, influence));
-        e->has_election |= has_election_within(r, &election, influence);
     }
     uint32_t count = 0;
     for (uint32_t spec = 0; spec < fault_spec_count(record->scenario); spec++) {
         struct ranked_entry e = entries[spec];
-        const bool has_harmless_stalls = r->harmless.time > 0
-                                         && scenario_hiccup(record->scenario, spec) != NULL
-                                         && fault_entry(record->scenario, spec) == spec;
+        const bool has_harmless_stalls = entry_has_harmless_stalls(record, spec);
         e.spec = spec;
         e.first_fault = e.fault_count > 0 ? e.first_fault : NO_FAULT;
-        e.has_election |= has_harmless_stalls;
         e.is_remote = !has_harmless_stalls && e.exposure == 0 && of_writes.end > first_outage;
         if (e.fault_count > 0 || has_harmless_stalls)
             entries[count++] = e;
@@ -204,6 +136,7 @@ static void test_entry(struct search *s, struct ranked_entry entry)
     }
     for (unsigned m = 0; m < MEASURE_COUNT; m++)
         entry.saved.of[m] = r->whole.of[m] - left.of[m];
+    entry.near = nearness_of(s->runs.record, &entry, r);
     r->entries[r->count++] = entry;
 }
 
@@ -229,6 +162,12 @@ static void test_entries(struct search *s, const struct ranked_entry *entries, u
 static bool is_most(int64_t part, int64_t whole)
 {
     return part > whole / 2;
+}
+
+/* The variance of the difference of two Poisson counts is their sum. */
+static bool is_significant(int64_t whole, int64_t left)
+{
+    return (double) (whole - left) > CHANCE_DEVIATIONS * sqrt((double) (whole + left));
 }
 
 static bool are_near(const struct run_record *record, const struct ranked_entry *a,
@@ -302,6 +241,42 @@ static bool entry_was_over(const struct run_record *record, uint32_t entry, sim_
     return had_begun;
 }
 
+/* The measure by which an entry is near the problem or remote from it. */
+static enum measure measure_behind(const struct search *s, enum measure m)
+{
+    return m == MEASURE_CONDITION ? s->condition->measure : m;
+}
+
+static bool counts_incidents(enum measure m)
+{
+    return m == MEASURE_STORM_ROUNDS || m == MEASURE_FALSE_FAILOVERS
+           || m == MEASURE_MARKED_FALSE_FAILOVERS;
+}
+
+/* A crash is near its own outage, but can be minutes away from every false failover or storm. */
+static bool is_remote_from(const struct search *s, const struct ranked_entry *e, enum measure m)
+{
+    const enum measure behind = measure_behind(s, m);
+    if (!counts_incidents(behind))
+        return e->is_remote;
+    return s->ranking->whole.of[behind] > 0 && e->near.of[behind] == 0;
+}
+
+/* Whether its faults were long over before a rare problem, and can only have decided who leads.
+ * Omitting them makes another random run, which may lack that problem by chance. */
+static bool is_past(const struct search *s, const struct ranked_entry *e, enum measure m)
+{
+    const struct run_result *r = &s->runs.record->result;
+    const enum measure behind = measure_behind(s, m);
+    if (!counts_incidents(behind) || !is_remote_from(s, e, m)
+        || !fault_only_moves_leader(r, e->first_fault))
+        return false;
+    if (behind == MEASURE_STORM_ROUNDS) /* a storm is one incident, however many rounds it has */
+        return r->storm_count == 1;
+    const int64_t whole = s->ranking->whole.of[behind];
+    return !is_significant(whole, whole - e->saved.of[behind]);
+}
+
 static struct attribution find_needed(const struct search *s, enum measure m)
 {
     const struct ranking *r = s->ranking;
@@ -311,9 +286,10 @@ static struct attribution find_needed(const struct search *s, enum measure m)
     for (uint32_t i = 0; i < r->count; i++) {
         const struct ranked_entry *e = &r->entries[i];
         removals[i] = (struct removal){
-            (double) r->whole.of[m], (double) (r->whole.of[m] - e->saved.of[m]), .is_tested = true,
-            .is_remote
-            = is_timed ? entry_was_over(s->runs.record, e->spec, trigger) : e->is_remote};
+            (double) r->whole.of[m], (double) (r->whole.of[m] - e->saved.of[m]),
+            .is_tested = !is_past(s, e, m),
+            .is_remote = is_timed ? entry_was_over(s->runs.record, e->spec, trigger)
+                                  : is_remote_from(s, e, m)};
     }
     struct attribution a = {.entries = needed_faults(removals, r->count)};
     for (uint32_t i = 0; i < r->count; i++) {
@@ -334,7 +310,7 @@ static struct attribution find_costliest(const struct search *s, enum measure m)
     struct attribution a = {ATTRIBUTION_SEVERAL, .left = s->control.of[m]};
     int64_t most = 0;
     for (uint32_t i = 0; i < r->count; i++)
-        if (r->entries[i].saved.of[m] > most) {
+        if (r->entries[i].saved.of[m] > most && !is_past(s, &r->entries[i], m)) {
             most = r->entries[i].saved.of[m];
             a = (struct attribution){is_most(most, r->whole.of[m]) ? ATTRIBUTION_ONE
                                                                    : ATTRIBUTION_SEVERAL,
@@ -370,6 +346,18 @@ static bool find_either(struct search *s, enum measure m, struct attribution *a)
     return true;
 }
 
+static bool are_all_remote(const struct search *s, enum measure m)
+{
+    const struct ranking *r = s->ranking;
+    bool has_past = false;
+    for (const struct ranked_entry *e = r->entries; e < r->entries + r->count; e++) {
+        if (!is_remote_from(s, e, m))
+            return false;
+        has_past |= is_past(s, e, m);
+    }
+    return has_past && r->untested == 0;
+}
+
 static struct attribution attribute(struct search *s, enum measure m)
 {
     const int64_t whole = s->ranking->whole.of[m];
@@ -381,6 +369,8 @@ static struct attribution attribute(struct search *s, enum measure m)
     if (a.entries != 0)
         return a;
     a = find_costliest(s, m);
+    if (a.kind != ATTRIBUTION_ONE && are_all_remote(s, m))
+        return (struct attribution){ATTRIBUTION_REMOTE, .left = s->control.of[m]};
     if (a.kind == ATTRIBUTION_ONE || find_either(s, m, &a) || s->has_control)
         return a;
     return (struct attribution){.kind = ATTRIBUTION_UNTESTED};
@@ -505,10 +495,7 @@ bool ranking_blames(const struct ranking *ranking, enum measure measure,
 void ranking_check_chance(struct ranking *ranking, enum measure measure)
 {
     const int64_t whole = ranking->whole.of[measure], left = ranking->of[measure].left;
-    /* The variance of the difference of two Poisson counts is their sum. */
-    const bool is_significant
-        = (double) (whole - left) > CHANCE_DEVIATIONS * sqrt((double) (whole + left));
-    if (!blames_faults(&ranking->of[measure]) || is_significant)
+    if (!blames_faults(&ranking->of[measure]) || is_significant(whole, left))
         return;
     ranking->of[measure] = (struct attribution){.kind = ATTRIBUTION_CHANCE};
     if (blames_faults(&ranking->of[MEASURE_CONDITION]))
@@ -575,7 +562,8 @@ bool ranking_find_contributors(struct arena *arena, const struct run_record *rec
     const struct search s = {.condition = condition, .ranking = ranking};
     const struct contributor_question question
         = {size_in, &(struct measuring){&s, measure},
-           .keeps_faults = blames_faults(a) && !other_seeds_need_no_fault(&ranking->other_seeds)};
+           .keeps_faults = blames_faults(a) && !other_seeds_need_no_fault(&ranking->other_seeds),
+           .is_of_safety = measure == MEASURE_CONDITION && condition->is_of_safety};
     return contributors_find(arena, record, question, &a->contributors, failure);
 }
 

@@ -39,7 +39,7 @@ struct ranked_entry {
     sim_ns
         exposure;   /* the downtime during these faults, and within time_scale_reach() after them */
     bool is_remote; /* there were outages, but none near its faults */
-    bool has_election; /* one began during these faults, or within time_scale_reach() after them */
+    struct cost near;  /* the whole outages, storms and elections that meet that time */
     struct cost saved; /* by the run without it; negative if that run is worse */
 };
 
@@ -52,6 +52,7 @@ enum attribution_kind {
     ATTRIBUTION_NO_FAULT, /* at least half remains without any fault */
     ATTRIBUTION_EARLIER,  /* the largest storm began before the faults that made it larger */
     ATTRIBUTION_CHANCE,   /* random loss; see ranking_check_chance() */
+    ATTRIBUTION_REMOTE,   /* only a fault that was long over changes it, which may be chance */
     ATTRIBUTION_IDLE,     /* the condition holds without faults, but so it does in any idle run */
     ATTRIBUTION_UNTESTED  /* the counterfactual runs reached their limit */
 };
@@ -71,7 +72,7 @@ struct attribution {
 static inline bool attribution_needs_no_fault(const struct attribution *a)
 {
     return a->kind == ATTRIBUTION_NO_FAULT || a->kind == ATTRIBUTION_EARLIER
-           || a->kind == ATTRIBUTION_IDLE;
+           || a->kind == ATTRIBUTION_IDLE || a->kind == ATTRIBUTION_REMOTE;
 }
 
 /* Runs with the following seeds, and without any fault. One seed cannot show that a scenario needs
@@ -106,6 +107,8 @@ struct ranking_condition {
     /* Of a violation, or the worst split brain or loss of writes; else 0. An entry is then remote
      * if it was over when the last needed fault before this time began. */
     sim_ns begins_at;
+    enum measure measure; /* that it is about, if that is known; else MEASURE_CONDITION */
+    bool is_of_safety;    /* see struct contributor_question */
 };
 
 /* Whether a run in which nothing happens has the problem: that the expression holds if

@@ -222,6 +222,10 @@ static void put_cause_without_fault(const struct writer *t, const struct attribu
               t->out);
         return;
     }
+    if (a->kind == ATTRIBUTION_REMOTE) {
+        fputs("unknown. The faults were long over, and no setting was confirmed.\n", t->out);
+        return;
+    }
     contributors_print_names(t->out, t->record->scenario, &a->contributors);
     fputs(a->kind == ATTRIBUTION_EARLIER ? " The storm also begins without any fault.\n" : "\n",
           t->out);
@@ -244,6 +248,7 @@ static void put_cause(const struct writer *t, const struct attribution *a, unsig
         return;
     case ATTRIBUTION_NO_FAULT:
     case ATTRIBUTION_EARLIER:
+    case ATTRIBUTION_REMOTE:
     case ATTRIBUTION_IDLE:
         put_cause_without_fault(t, a);
         return;
@@ -310,38 +315,38 @@ static void put_label(const struct writer *t, unsigned measures)
 
 /* ---- The other entries ----------------------------------------------------------------------- */
 
+/* Omitting any fault changes who leads later, and so the outages and elections of a later storm.
+ * So an entry adds no more than lies near its faults. */
+static int64_t added_by(const struct ranked_entry *e, enum measure m)
+{
+    return e->saved.of[m] < e->near.of[m] ? e->saved.of[m] : e->near.of[m];
+}
+
 /* Random timeouts alone change the downtime of a run by a small share. */
 static bool adds_downtime(const struct writer *t, const struct ranked_entry *e)
 {
-    const int64_t saved = e->saved.of[MEASURE_DOWNTIME];
-    return saved > time_scale_timeout(t->record->scenario)
-           || saved > t->ranking->whole.of[MEASURE_DOWNTIME] / 20;
-}
-
-/* Omitting any fault changes who leads later, and so the count of elections in a later storm. */
-static bool adds_elections(const struct ranked_entry *e)
-{
-    return e->saved.of[MEASURE_ELECTIONS] > 0 && e->has_election;
+    const int64_t added = added_by(e, MEASURE_DOWNTIME);
+    return added > time_scale_timeout(t->record->scenario)
+           || added > t->ranking->whole.of[MEASURE_DOWNTIME] / 20;
 }
 
 static void put_other(const struct writer *t, const struct ranked_entry *e)
 {
-    const int64_t *saved = e->saved.of;
+    const int64_t downtime = added_by(e, MEASURE_DOWNTIME);
+    const int64_t elections = added_by(e, MEASURE_ELECTIONS);
     fputs("Also: ", t->out);
     put_entry(t, e);
     fputs(", which adds ", t->out);
-    if (saved[MEASURE_DOWNTIME] > 0)
-        fprintf(t->out, "%s %s%s", phrase_time(saved[MEASURE_DOWNTIME]).text,
+    if (downtime > 0)
+        fprintf(t->out, "%s %s%s", phrase_time(downtime).text,
                 scenario_has_load(t->record->scenario) ? "without service" : "of " LABEL_DOWNTIME,
-                adds_elections(e) ? " and " : "");
-    if (adds_elections(e))
-        fputs(phrase_counted((uint64_t) saved[MEASURE_ELECTIONS], "election").text, t->out);
+                elections > 0 ? " and " : "");
+    if (elections > 0)
+        fputs(phrase_counted((uint64_t) elections, "election").text, t->out);
     /* Omitting any fault changes the random timing of the outages that need no fault. */
-    if (!e->is_remote && saved[MEASURE_DOWNTIME] > 0
-        && attribution_needs_no_fault(&t->ranking->of[MEASURE_DOWNTIME]))
-        fputs(" with this seed; some or all of that can be random variation.\n", t->out);
-    else
-        fputs(e->is_remote ? ", perhaps only indirectly.\n" : ".\n", t->out);
+    if (downtime > 0 && attribution_needs_no_fault(&t->ranking->of[MEASURE_DOWNTIME]))
+        fputs(" with this seed; some or all of that can be random variation", t->out);
+    fputs(".\n", t->out);
 }
 
 static void put_others(const struct writer *t, uint32_t named)
@@ -350,7 +355,7 @@ static void put_others(const struct writer *t, uint32_t named)
     uint32_t shown = 0, rest = 0;
     for (uint32_t i = 0; i < r->count; i++) {
         const struct ranked_entry *e = &r->entries[i];
-        const bool has_cost = adds_downtime(t, e) || adds_elections(e);
+        const bool has_cost = adds_downtime(t, e) || added_by(e, MEASURE_ELECTIONS) > 0;
         if (has(named, i) || !has_cost)
             continue;
         if (shown++ < (t->is_brief ? 1 : OTHERS_MAX))
@@ -388,7 +393,8 @@ static bool only_triggers_storm(const struct writer *t, const struct attribution
 static void put_whole_cause(const struct writer *t, const struct attribution *a, unsigned measures,
                             bool is_usual)
 {
-    const bool is_trigger = has(measures, MEASURE_STORM_ROUNDS) && only_triggers_storm(t, a);
+    const bool is_trigger = (has(measures, MEASURE_STORM_ROUNDS) && only_triggers_storm(t, a))
+                            || contributors_of_kind(&a->contributors, CONTRIBUTOR_RANGE) != NULL;
     if (attribution_needs_no_fault(a)) {
         put_cause(t, a, measures);
     } else if (is_usual) {
@@ -474,6 +480,7 @@ static void put_entry_json(struct json *j, const struct run_record *record,
     json_number(j, "downtime_ns", e->saved.of[MEASURE_DOWNTIME]);
     json_number(j, "storm_rounds", e->saved.of[MEASURE_STORM_ROUNDS]);
     json_number(j, "elections", e->saved.of[MEASURE_ELECTIONS]);
+    json_number(j, "near_downtime_ns", e->near.of[MEASURE_DOWNTIME]);
     json_end(j, '}');
 }
 
@@ -492,7 +499,7 @@ void ranking_json(struct json *j, const struct run_record *record, const struct 
            [ATTRIBUTION_EITHER] = "either",     [ATTRIBUTION_SEVERAL] = "several",
            [ATTRIBUTION_NO_FAULT] = "no_fault", [ATTRIBUTION_UNTESTED] = "untested",
            [ATTRIBUTION_CHANCE] = "chance",     [ATTRIBUTION_EARLIER] = "earlier",
-           [ATTRIBUTION_IDLE] = "idle"};
+           [ATTRIBUTION_IDLE] = "idle",         [ATTRIBUTION_REMOTE] = "remote"};
     json_begin(j, "causes", '[');
     for (uint32_t i = 0; i < ranking->count; i++)
         put_entry_json(j, record, &ranking->entries[i]);

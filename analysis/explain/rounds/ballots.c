@@ -179,7 +179,9 @@ static void follow_vote(struct watch *x, const struct world *w, const struct rec
     if (e->answer == VOTE_UNRELATED)
         return;
     e->stage = ANSWERED;
-    x->ballots->all[x->open[candidate] - 1].answers++;
+    struct ballot *b = &x->ballots->all[x->open[candidate] - 1];
+    b->answers++;
+    b->took = r->at - b->begin;
 }
 
 static void on_traffic(struct watch *x, const struct world *w, const struct record *r)
@@ -218,13 +220,18 @@ static void on_record(void *context, const struct world *w, const struct record 
         begin_ballot(x, w, r);
 }
 
+bool ballots_are_known(const struct scenario *s)
+{
+    /* The words of a plug-in can be older than `vote_mark`. */
+    return plugin_file_of_scenario(s) == NULL && own_words(s)->vote_mark != NULL
+           && s->nodes <= MEMBERS_MAX;
+}
+
 bool ballots_find(const struct run_record *record, struct ballots *ballots, struct failure *failure)
 {
     const struct scenario *s = record->scenario;
     *ballots = (struct ballots){0};
-    /* The words of a plug-in can be older than `vote_mark`. */
-    if (plugin_file_of_scenario(s) != NULL || own_words(s)->vote_mark == NULL
-        || s->nodes > MEMBERS_MAX)
+    if (!ballots_are_known(s))
         return true;
     struct watch x = {.scenario = s,
                       .ballots = ballots,

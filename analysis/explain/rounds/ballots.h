@@ -34,6 +34,7 @@ struct ballot {
     sim_ns begin;
     uint64_t term;
     uint32_t answers; /* that came in time */
+    sim_ns took;      /* until the last of them */
     bool is_pre_vote;
     enum ballot_outcome outcome;
     enum round_reason reason;
@@ -44,8 +45,9 @@ struct ballots {
     size_t count;
 };
 
-/* Repeats the run. Finds no ballots unless the algorithm marks its votes (sim/words.h), or in a
- * cluster of more than 1000 members. False: *failure says why. */
+/* Whether the algorithm marks its votes (sim/words.h), and the cluster has at most 1000 members. */
+bool ballots_are_known(const struct scenario *scenario);
+/* Repeats the run. Finds no ballots unless they are known. False: *failure says why. */
 bool ballots_find(const struct run_record *record, struct ballots *ballots,
                   struct failure *failure);
 

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 
 #include "analysis/explain/history/replay.h"
-#include "analysis/explain/outage/explain.h"
-#include "analysis/explain/outage/storm_rounds.h"
+#include "analysis/explain/history/start.h"
+#include "analysis/explain/rounds/storm_rounds.h"
 #include "analysis/problems/problems.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/record/time_scale.h"
@@ -103,7 +103,7 @@ static void share_reasons(struct ballots *ballots)
 }
 
 /* A round begins with the ballot of its first candidate. */
-static enum round_reason reason_of(const struct ballots *ballots, const struct round_row *round)
+static struct ballot ballot_of(const struct ballots *ballots, const struct round_row *round)
 {
     size_t low = 0, high = ballots->count;
     while (low < high) {
@@ -114,7 +114,7 @@ static enum round_reason reason_of(const struct ballots *ballots, const struct r
             high = middle;
     }
     const bool is_found = low < ballots->count && ballots->all[low].begin == round->started;
-    return is_found ? ballots->all[low].reason : ROUND_OTHER;
+    return is_found ? ballots->all[low] : (struct ballot){.reason = ROUND_OTHER};
 }
 
 static void count_rounds(const struct run_record *record, const struct ballots *ballots,
@@ -122,15 +122,23 @@ static void count_rounds(const struct run_record *record, const struct ballots *
 {
     const struct run_result *r = &record->result;
     const struct round_row *round = r->rounds;
+    sim_ns split_time = 0;
+    uint32_t split_count = 0;
     for (uint32_t i = 0; i < r->election_count; i++)
         for (uint32_t k = 1; k <= r->elections[i].rounds; k++, round++) {
             const bool failed
                 = k < r->elections[i].rounds || r->elections[i].outcome == ELECTION_FAILED;
-            if (failed && is_covered(record, &r->elections[i], round)) {
-                m->rounds++;
-                m->reasons[reason_of(ballots, round)].count++;
+            if (!failed || !is_covered(record, &r->elections[i], round))
+                continue;
+            const struct ballot ballot = ballot_of(ballots, round);
+            m->rounds++;
+            m->reasons[ballot.reason].count++;
+            if (ballot.reason == ROUND_SPLIT_VOTE && ballot.answers > 0) {
+                split_time = sim_add(split_time, ballot.took);
+                split_count++;
             }
         }
+    m->vote_time = split_count > 0 ? split_time / split_count : 0;
 }
 
 static int by_count(const void *a, const void *b)

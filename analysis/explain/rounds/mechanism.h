@@ -10,6 +10,7 @@
 /* It covers the run's storms; without a storm, its outages. All zero says nothing. */
 struct mechanism {
     uint32_t rounds, pre_votes; /* that failed */
+    sim_ns vote_time; /* in the rounds with a split vote: the mean time until the last answer */
     struct reason_count {
         enum round_reason reason;
         uint32_t count;

@@ -8,6 +8,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/explain/cause_counts/breakdown.h"
 #include "analysis/explain/history/printed.h"
+#include "analysis/explain/history/start.h"
 #include "analysis/explain/outage/explain.h"
 #include "analysis/explain/why/print.h"
 #include "analysis/record/origins.h"

@@ -1,6 +1,6 @@
 #include "analysis/explain/why/subject.h"
 
-#include "analysis/explain/outage/storm_rounds.h"
+#include "analysis/explain/rounds/storm_rounds.h"
 #include "sim/observe/metric_samples.h"
 #include "sim/observe/metric_traits.h"
 

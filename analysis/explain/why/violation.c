@@ -108,7 +108,7 @@ bool why_violation_find(const struct run_record *record, uint64_t number, struct
     const struct recurrence soon = {v->explained.row, before_next_entry(record, at)},
                             ever = {v->explained.row, SIM_FOREVER};
     const struct ranking_condition of_seed = {violates, &soon, .begins_at = at},
-                                   of_any_seed = {violates, &ever, .begins_at = 0};
+                                   of_any_seed = {violates, &ever, .is_of_safety = true};
     if (!ranking_find(record, &of_seed, &o->ranking, failure)
         || !ranking_find_contributors(&o->arena, record, &of_any_seed, MEASURE_CONDITION,
                                       &o->ranking, failure))

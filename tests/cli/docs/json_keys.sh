@@ -74,6 +74,7 @@ printed logs "$root/tests/data/logs/members/etcd-port-blocked.log.gz" -o blocked
 printed why blocked.yaml
 echo '{algorithm: raft, cluster: {nodes: 3}, duration: 2m, network: {latency: 70ms..110ms, loss: 0.5%}}' >slow-links.yaml
 printed why slow-links.yaml --seed 3
+printed why slow-links.yaml --no-advice --set duration=10s --set network.latency=20ms..25ms --set raft.election_timeout=150ms..155ms
 printed logs "$root/tests/data/logs/patroni-store.log.gz" -o night.yaml
 printed logs "$root"/tests/data/logs/reports/stalled-followers/*.log
 grep -v 'LEADER ELECTION TOOK - [0-9]\{4\} MS\|10:00:3\(8\.\(79\|[89]\)\|9\)' "$root/tests/data/logs/rules/stalled_followers.log" >stalled.log

@@ -16,10 +16,14 @@ scenario 'duration: 2m' 'algorithm: raft' 'phases: fixed' 'cluster: {nodes: 5, r
     '    - {between: [eu, ap], latency: "lognormal(140ms, 0.2)"}' \
     '    - {between: [us, ap], latency: "lognormal(100ms, 0.2)"}' \
     'faults: [{at: 60s..70s, crash: leader, for: 30s}]' 'expect: [spurious_elections == 0]'
-ask --json
+ask --json # the node is back long before the first spurious election
+is 'attributions[0].kind' remote
+has contributors settings latency
+for_good=(--set 'faults=[{at: 60s..70s, crash: leader}]')
+ask --json "${for_good[@]}"
 is 'attributions[0].kind' one
 holds "j ->> '\$.problem_seeds_without_faults' > j ->> '\$.seeds_without_faults' / 2"
-ask
+ask "${for_good[@]}"
 matches '^Cause +the network.s latency.* round trip' 'this seed: n. crashes'
 scenario 'duration: 20s' 'algorithm: raft' 'cluster: {nodes: 3}' 'faults: [{at: 9s, crash: leader}]' 'expect: [elections == 0]'
 ask --json

@@ -23,7 +23,7 @@ agrees_with_run() {
 
 # ---- A storm without a winner, beside a fault that causes most of the won elections -------------------
 scenario 5 100s 'algorithm: raft' 'raft: {election_timeout: 150ms..160ms, heartbeat_interval: 50ms}' 'network: {latency: 5ms..10ms}' \
-    'phases: fixed' 'faults: [{every: 10s, for: 1s, isolate: n3}, {at: 45s, for: 14s, latency: 100ms..250ms}]'
+    'seed: 2' 'faults: [{every: 10s, for: 1s, isolate: n3}, {at: 45s, for: 14s, latency: 100ms..250ms}]'
 agrees_with_run storms
 is 'causes[0].entry' faults.1
 is 'causes[1].entry' faults.0
@@ -136,11 +136,28 @@ if installed script; then
     inside terminal omits $'\033\\[[0-9;]*m'
 fi
 
-# ---- A fault long before a storm changes who leads in it, but adds none of its elections --------------
+# ---- A fault long before a storm changes who leads in it, but adds none of its elections or outages ---
 scenario 5 4m 'algorithm: raft' 'raft: {election_timeout: 300ms..400ms, heartbeat_interval: 100ms}' \
-    'network: {latency: 10ms..30ms, loss: 0.5%}' 'phases: fixed' \
+    'network: {latency: 10ms..30ms, loss: 0.5%}' \
     'faults: [{at: 90s, for: 45s, loss: 60%}, {every: 40s, for: 200ms, pause: leader}, {at: 30s, for: 10s, crash: n2}]'
+crash="(SELECT value FROM json_each(j, '\$.causes') WHERE value ->> 'entry' = 'faults.2')"
+ask why s.yaml --no-advice --json --seed 12
+holds "$crash ->> 'downtime_ns' > 2e9 AND $crash ->> 'near_downtime_ns' < 1e9"
+ask why s.yaml --no-advice --json --seed 6
+holds "$crash ->> 'elections' > 0"
+for seed in 1 6 12; do
+    ask why s.yaml --no-advice --seed $seed
+    omits 'Also: n2 crashes'
+done
+
+# ---- A crash of minutes before is not the cause of a false failover -----------------------------------
+scenario 3 10m 'system: etcd' 'faults: [{at: 30s, for: 10s, crash: leader}, {every: 2m, for: 2500ms, pause: random}]'
 ask why s.yaml --no-advice --json
-holds "j ->> '\$.causes[2].entry' = 'faults.2' AND j ->> '\$.causes[2].elections' > 0"
-ask why s.yaml --no-advice
-omits 'Also: n2 crashes'
+holds "(SELECT j ->> ('\$.causes[' || (value ->> '\$.causes[0]') || '].kind') = 'pause' AND value ->> 'kind' = 'one'
+        FROM json_each(j, '\$.attributions') WHERE value ->> 'of' = 'false_failovers')"
+scenario 3 5m 'algorithm: raft' 'network: {latency: 1ms..85ms}' 'faults: [{at: 30s, for: 10s, crash: leader}]' 'expect: [false_failovers == 0]'
+ask why s.yaml --no-advice --json --seed 13
+attributes false_failovers remote '[]'
+is 'contributors[0].settings[0].key' network.latency
+ask why s.yaml --election 3 --json --seed 13
+holds "j ->> '\$.cause' <> 'crash' AND j ->> '\$.fault' IS NULL"

@@ -52,10 +52,10 @@ explain_layers=(
     'history'
     'lock'
     'election'
-    'blame'
+    'blame rounds'
     'contributors safety violation'
     'outage'
-    'cause_counts ranking rounds'
+    'cause_counts ranking'
     'why'
 )
 operate_layers=('import probe' 'advice' 'survive tune' 'review' 'logs' 'cli')

@@ -1,6 +1,6 @@
 /* Finds the election storm within a period of an outage. */
-#ifndef CONCLAVE_EXPLAIN_OUTAGE_STORM_ROUNDS_H
-#define CONCLAVE_EXPLAIN_OUTAGE_STORM_ROUNDS_H
+#ifndef CONCLAVE_EXPLAIN_ROUNDS_STORM_ROUNDS_H
+#define CONCLAVE_EXPLAIN_ROUNDS_STORM_ROUNDS_H
 
 #include "sim/result.h"
 #include "sim/scenario.h"

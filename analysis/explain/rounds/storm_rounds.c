@@ -1,4 +1,4 @@
-#include "analysis/explain/outage/storm_rounds.h"
+#include "analysis/explain/rounds/storm_rounds.h"
 
 #include "sim/observe/storms.h"
 
