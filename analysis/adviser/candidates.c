@@ -92,22 +92,6 @@ static void add_watchdogs(struct advice_table *t)
                                            1 + fabs(log2(values[i] / usual)), .is_switch = true});
 }
 
-bool adjustments_list(struct advice_table *t, struct failure *failure)
-{
-    const struct scenario *s = t->bench.scenario;
-    struct fix_list list = {.arena = &t->arena};
-    fix_list_add_corrections(&list, s);
-    suspects_list(&list, s);
-    if (!fix_list_read(&list, s, &t->bench.ranges.space, failure))
-        return false;
-    layouts_list(&list, s);
-    for (const struct fix *r = list.first; r != NULL; r = r->next)
-        if (may_try(t, r))
-            add_adjustment(t, adjustment_of(r));
-    add_watchdogs(t);
-    return true;
-}
-
 /* Aim: the smallest step. The price is one for the adjustment, and one for each doubling or
  * halving. */
 static struct adjustment adjustment_to_value(struct advice_table *t,
@@ -128,6 +112,32 @@ static struct adjustment adjustment_to_value(struct advice_table *t,
                                .is_main = is_main,
                                .is_longer = size > range->present && !range->is_off,
                                .is_default = size == range->standard};
+}
+
+/* Aim: of equal fixes, the one that removes the cause wins, and that is the earlier one. A switch
+ * such as pre-vote also ends the split votes of a narrow range, but leaves that range. */
+static void add_wider_range(struct advice_table *t)
+{
+    const struct value_ranges *l = &t->bench.ranges;
+    if (l->count > 0 && tune_range_is_narrow(&l->all->setting) && l->start == l->all->present)
+        add_adjustment(t, adjustment_to_value(t, l->all, l->start));
+}
+
+bool adjustments_list(struct advice_table *t, struct failure *failure)
+{
+    const struct scenario *s = t->bench.scenario;
+    struct fix_list list = {.arena = &t->arena};
+    add_wider_range(t);
+    fix_list_add_corrections(&list, s);
+    suspects_list(&list, s);
+    if (!fix_list_read(&list, s, &t->bench.ranges.space, failure))
+        return false;
+    layouts_list(&list, s);
+    for (const struct fix *r = list.first; r != NULL; r = r->next)
+        if (may_try(t, r))
+            add_adjustment(t, adjustment_of(r));
+    add_watchdogs(t);
+    return true;
 }
 
 /* 0 if the scenario refuses the adjustment. */
