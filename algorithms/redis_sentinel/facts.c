@@ -54,4 +54,5 @@ const struct algorithm_facts redis_sentinel_facts = {
     .timing = timing_facts,
     .fixes = fixes,
     .splits_in_false_failovers = true,
+    .has_long_limit = true,
 };

@@ -47,6 +47,10 @@ struct algorithm_facts {
      * split brain, with any options. */
     bool splits_in_false_failovers;
 
+    /* A limit of many timeouts decides whether it still fails over after a long fault. So a longer
+     * timeout can shorten an outage by merely outlasting that fault. */
+    bool has_long_limit;
+
     /* How the messages of an election grow in the worst order of the nodes, if the default order
      * needs fewer: "n^2". */
     const char *worst_messages;

@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "algorithms/shared/facts.h"
 #include "analysis/adviser/candidates.h"
 #include "analysis/adviser/rates.h"
 #include "analysis/adviser/rule_parts.h"
@@ -34,7 +35,10 @@ static bool are_short_faults_harmless(const struct advice_table *t,
 static bool may_outlast_short_fault(const struct advice_table *t, const struct candidate *candidate,
                                     const struct finding *f)
 {
-    return scenario_has_fault_within(t->bench.scenario, rule_short_time(candidate))
+    const struct symptom *s = symptom_of(t, f);
+    const bool is_too_slow = s->is_of_failover && fails(t, t->present, COLUMN_CRASH, f->symptom);
+    return (s->rank <= RANK_DOWN || is_too_slow)
+           && scenario_has_fault_within(t->bench.scenario, rule_short_time(candidate))
            && !are_short_faults_harmless(t, candidate, f);
 }
 
@@ -44,7 +48,17 @@ static bool ends_once(const struct fault_spec *f)
 }
 
 /* A system can derive far longer limits from its timeout: Sentinel promotes no replica whose link
- * was down for ten of them. */
+ * was down for ten of them. If the leader returns, the cluster does not stay down, but the long
+ * outage has the same cause. */
+static bool is_blocked_failover(const struct advice_table *t, const struct finding *f)
+{
+    if (f->symptom == SYMPTOM_STAYS_DOWN)
+        return true;
+    return facts_of(t->bench.scenario->algorithm)->has_long_limit
+           && symptom_of(t, f)->problem == PROBLEM_OUTAGE && f->symptom != SYMPTOM_STORM
+           && !fails(t, t->present, f->column, SYMPTOM_STAYS_DOWN);
+}
+
 static bool may_outlast_long_fault(const struct advice_table *t, const struct candidate *candidate,
                                    const struct finding *f)
 {
@@ -52,7 +66,7 @@ static bool may_outlast_long_fault(const struct advice_table *t, const struct ca
     bool has_end = false;
     for (uint32_t i = 0; i < s->fault_count; i++)
         has_end |= ends_once(&s->faults[i]);
-    return has_end && f->symptom == SYMPTOM_STAYS_DOWN && f->column == COLUMN_WRITTEN
+    return has_end && f->column == COLUMN_WRITTEN && is_blocked_failover(t, f)
            && candidate->pace.timeout > t->present->pace.timeout;
 }
 
@@ -61,11 +75,7 @@ static bool may_outlast_long_fault(const struct advice_table *t, const struct ca
 bool rule_doubts_timeouts(const struct advice_table *t, const struct candidate *candidate,
                           const struct finding *f)
 {
-    const struct column *column = &t->columns[f->column];
-    const struct symptom *s = symptom_of(t, f);
-    const bool is_too_slow = s->is_of_failover && fails(t, t->present, COLUMN_CRASH, f->symptom);
-    if (!column_varies_scenario(column) || (s->rank > RANK_DOWN && !is_too_slow)
-        || rates_judge_symptom(t, f->symptom))
+    if (!column_varies_scenario(&t->columns[f->column]) || rates_judge_symptom(t, f->symptom))
         return false;
     const struct count calm = rule_count(t, t->present, COLUMN_CALM, f->symptom);
     return candidate_waits_longer(candidate) && MUCH * calm.amount < present_count(t, f).amount
