@@ -26,7 +26,7 @@ omits retry-period=
 echo '{algorithm: raft, cluster: {nodes: 5}, duration: 1m, raft: {election_timeout: 150ms..160ms, candidate_timeout: 200ms},
   network: {latency: 10ms}, faults: [{at: 20s..22s, crash: leader}]}' >s.yaml
 ends_with 0 why s.yaml --json
-fix_is raft.candidate_timeout=150ms..300ms,raft.election_timeout=150ms..300ms
+fix_is raft.election_timeout=150ms..300ms,raft.candidate_timeout=150ms..300ms
 
 # The end of the run does not shorten the more severe pause.
 echo '{system: etcd, cluster: {nodes: 3}, duration: 40s, faults: [{at: 37600ms, for: 2300ms, pause: leader}],
