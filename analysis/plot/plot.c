@@ -314,7 +314,7 @@ void plot_write_program(const struct plot_kind *kind, const struct chart *chart,
         fputs(i == 0 ? "\n" : "\nunset label; unset arrow; unset object\n", out);
         panel_write(&frame->sheet, &chart->panels[i], &frame->boxes[i]);
         if (chart->strips != NULL)
-            strips_write(chart->strips, frame->boxes, out);
+            strips_write(chart, frame->boxes, out);
         fwrite(chart->program_text + begin, 1, end - begin, out);
         fprintf(out, "\n%s", chart->script != NULL ? chart->script : kind->script);
     }

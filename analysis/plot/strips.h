@@ -71,7 +71,7 @@ double strips_round_up(double value);
 
 void strips_explain(const struct strips *s);
 /* Writes the data for strips.gp. */
-void strips_write(const struct strips *s, const struct panel_box *box, FILE *out);
+void strips_write(const struct chart *chart, const struct panel_box *box, FILE *out);
 /* Draws the whole chart with characters. This needs no gnuplot. */
 void strips_print(const struct chart *chart, FILE *out);
 

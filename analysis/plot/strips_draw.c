@@ -391,11 +391,12 @@ static void write_patterns(const struct strips *s, FILE *out)
     fputs("'\n", out);
 }
 
-void strips_write(const struct strips *s, const struct panel_box *box, FILE *out)
+void strips_write(const struct chart *chart, const struct panel_box *box, FILE *out)
 {
+    const struct strips *s = chart->strips;
     const double across = fmax(box->width - box->left - box->right, 1);
     enum { SHADE, BOXES, LABELS };
-    const struct chart_axis *x = &s->chart->panels->x;
+    const struct chart_axis *x = &chart->panels->x;
     fprintf(out, "at(share) = %.12g + share * %.12g\n", x->from, x->to - x->from);
     write_patterns(s, out);
     fputs("curves = 0\n$boxes << END_OF_DATA\n0 1 0 1 0xFFFFFF\n", out);
