@@ -7,7 +7,6 @@
 #include "analysis/plot/setup.h"
 #include "analysis/variants/captions.h"
 #include "analysis/variants/short_names.h"
-#include "scenarios/language/text/ascii.h"
 
 static constexpr size_t SETTINGS_BYTES = 50; /* of the choice */
 
@@ -28,6 +27,22 @@ static const char *words_of_key(const void *context, const char *key)
     return names_of_factor(n->chart, n->runs, key);
 }
 
+/* The words for the group's values of all factors but this one. */
+static const char *words_of_others(const struct names *n, const struct factor *but, uint32_t group)
+{
+    struct arena *arena = &n->chart->arena;
+    const struct factors *f = &n->runs->verdict->factors;
+    const char *name = "";
+    for (const struct factor *one = f->all; one < f->all + f->count; one++) {
+        const char *value = one->values[one->of_group[group]];
+        if (one != but)
+            name = arena_format(arena, "%s%s%s", name, *name != '\0' ? ", " : "",
+                                one->is_setting ? arena_format(arena, "%s=%s", one->key, value)
+                                                : value);
+    }
+    return words_of_name(n, name);
+}
+
 /* "Raft with failure timeout 2 s". A name such as "after" says nothing, so its settings follow. */
 static const char *name_choice(const struct names *n, uint32_t choice)
 {
@@ -35,14 +50,18 @@ static const char *name_choice(const struct names *n, uint32_t choice)
     const struct plot_runs *runs = n->runs;
     const struct plot_run *run = runs_find(runs, groups_first_run(runs->groups, choice));
     const char *variant = runs->groups->groups[choice].name, *name = words_of_name(n, variant);
-    const char *comma = strstr(name, ", "), *settings = "";
-    if (comma != NULL && starts_with(variant, "algorithm="))
-        return arena_format(arena, "%.*s with %s", (int) (comma - name), name, comma + 2);
+    const char *settings = "";
     const struct factors *f = &runs->verdict->factors;
-    const bool names_design = factors_find(f, "algorithm") || factors_find(f, "system");
-    if (names_are_settings(variant) && !names_design && !names_has_label(n->chart, variant)) {
-        const char *design = *run->system != '\0' ? run->system : run->algorithm;
-        return arena_format(arena, "%s with %s", caption_algorithm(arena, design), name);
+    const struct factor *design = factors_find(f, "system");
+    design = design != NULL ? design : factors_find(f, "algorithm");
+    const bool has_label = names_has_label(n->chart, variant);
+    if (design != NULL && f->count > 1 && !has_label)
+        return arena_format(arena, "%s with %s",
+                            words_of_name(n, design->values[design->of_group[choice]]),
+                            words_of_others(n, design, choice));
+    if (names_are_settings(variant) && design == NULL && !has_label) {
+        const char *only = *run->system != '\0' ? run->system : run->algorithm;
+        return arena_format(arena, "%s with %s", caption_algorithm(arena, only), name);
     }
     if (strchr(variant, '=') != NULL || strcmp(variant, run->algorithm) == 0)
         return name;
@@ -62,10 +81,18 @@ bool answer_applies(const struct plot_runs *runs, const struct plot_request *req
     return !has_own_roles && runs->whole == NULL && request->metric_count == 0 && !request->one_run;
 }
 
-bool answer_give_title(struct database *database, struct plot_runs *runs, struct chart *chart,
-                       struct failure *failure)
+static const char *on_one_line(struct arena *arena, const char *text)
 {
-    if (runs->groups->count < 2)
+    char *copy = arena_array(arena, strlen(text) + 1, 1);
+    for (size_t i = 0; text[i] != '\0'; i++)
+        copy[i] = (char) (text[i] == '\n' ? ' ' : text[i]);
+    return copy;
+}
+
+bool answer_tell(struct database *database, struct plot_runs *runs,
+                 const struct plot_request *request, struct chart *chart, struct failure *failure)
+{
+    if (runs->groups->count < 2 || runs->whole != NULL || request->one_run)
         return true;
     const struct verdict *v = runs_verdict(database, runs, failure);
     if (v == NULL)
@@ -77,8 +104,13 @@ bool answer_give_title(struct database *database, struct plot_runs *runs, struct
     struct verdict_title title = {};
     const bool good = verdict_title(database, runs->groups, runs->contenders, v, &naming,
                                     &chart->arena, &title, failure);
-    chart->title = title.text;
     chart->hidden_rates = title.rate_detail;
+    if (title.is_warning)
+        chart->title_warning = on_one_line(&chart->arena, title.text);
+    if (answer_applies(runs, request) && request->title == NULL)
+        chart->title = title.text;
+    else if (!answer_applies(runs, request) && title.objection != NULL)
+        chart->objection = on_one_line(&chart->arena, title.objection);
     return good;
 }
 

@@ -8,9 +8,10 @@
  * the plot shows. */
 bool answer_applies(const struct plot_runs *runs, const struct plot_request *request);
 
-/* Sets the chart's `title` and `hidden_rates`, as far as they apply. False: *failure says why. */
-bool answer_give_title(struct database *database, struct plot_runs *runs, struct chart *chart,
-                       struct failure *failure);
+/* Makes the answer the title, if it applies and the user gives none. The chart gets the warnings of
+ * the answer in any case. False: *failure says why. */
+bool answer_tell(struct database *database, struct plot_runs *runs,
+                 const struct plot_request *request, struct chart *chart, struct failure *failure);
 
 /* Gives the chart the whole answer for its caption, if it prefers any variant, or finds the best
  * one untested. The command prints it; a report has it already. `verdict` can be NULL. */

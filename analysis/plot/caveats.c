@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/compare/answer/marks.h"
+#include "analysis/compare/answer/verdict.h"
 #include "analysis/store/read/metrics.h"
 #include "sim/observe/metric_traits.h"
 
@@ -70,6 +71,33 @@ const char *caveats_hazard(struct chart *chart, struct caveats c)
         if (has[mark])
             return chart_words(chart, "%s", mark_words[mark].heading);
     return NULL;
+}
+
+static bool objects_to_design(const struct verdict *v, uint32_t group)
+{
+    const struct outcome *o = &v->outcome;
+    return o->standings[group].out == OUT_DESIGN
+           || (o->no_choice == NO_CHOICE_UNTESTED && o->contests->lack == LACK_GUARD);
+}
+
+const char *caveats_with_design_gap(struct chart *chart, const struct plot_runs *runs,
+                                    unsigned series, const char *name)
+{
+    const struct verdict *v = runs->verdict;
+    if (v == NULL || v->is_advice || *name == '\0')
+        return name;
+    bool objects = false, all_lack_guard = true, all_share_terms = true;
+    for (const struct plot_run *run = runs->runs; run < runs->runs + runs->count; run++) {
+        if (run->series != series || run->group == GROUP_NONE)
+            continue;
+        objects |= objects_to_design(v, run->group);
+        all_lack_guard &= v->entrants[run->group].needs_guard;
+        all_share_terms &= v->entrants[run->group].may_share_terms;
+    }
+    const bool is_unsafe = caveats_hazard(chart, caveats_of_series(runs, series)) != NULL;
+    if (!objects || is_unsafe || (!all_lack_guard && !all_share_terms))
+        return name;
+    return chart_words(chart, all_lack_guard ? "%s (no fencing)" : "%s (terms not unique)", name);
 }
 
 const char *caveats_words(struct chart *chart, struct caveats c)

@@ -34,7 +34,11 @@ struct caveats caveats_of_series(const struct plot_runs *runs, unsigned series);
 
 /* The worst way in which a run was unsafe, such as "split brain"; or NULL. */
 const char *caveats_hazard(struct chart *chart, struct caveats caveats);
-/* That, and what the runs did not test: "split brain, not fully tested"; or "". */
+/* "Lease (no fencing)", if the answer objects to the design of the series, and no run of it was
+ * unsafe. Otherwise the name alone. */
+const char *caveats_with_design_gap(struct chart *chart, const struct plot_runs *runs,
+                                    unsigned series, const char *name);
+/* The hazard, and what the runs did not test: "split brain, not fully tested"; or "". */
 const char *caveats_words(struct chart *chart, struct caveats caveats);
 /* Returns "†" if some runs did not test the scenario, or "". Explains the mark in the footer. */
 const char *caveats_doubt(struct chart *chart, struct caveats caveats);

@@ -86,6 +86,13 @@ void chart_entry(struct chart *chart, struct chart_entry entry)
     ARRAY_APPEND(&chart->arena, chart->legend, chart->legend_count, entry);
 }
 
+void chart_replace_title(struct chart *chart, const char *title)
+{
+    chart->title = title;
+    if (chart->title_warning != NULL)
+        chart_caution(chart, chart->title_warning);
+}
+
 void chart_caution(struct chart *chart, const char *text)
 {
     for (unsigned i = 0; i < chart->caution_count; i++)

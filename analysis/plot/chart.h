@@ -90,6 +90,8 @@ struct chart_panel {
     unsigned dot_count;
     struct chart_bar *bars; /* the script draws them; one that leaves the axes gets an arrowhead */
     unsigned bar_count;
+    struct chart_bar *lines; /* that the script draws between points; TAG_CORNER avoids them */
+    unsigned line_count;
     const char *metric;        /* the name of what the y axis shows; or NULL */
     const struct board *board; /* the panel is this, and has no axes of its own; or NULL */
 };
@@ -133,6 +135,9 @@ struct chart {
     /* The caution that a shorter timeout, which looks better, has too many false failovers. NULL if
      * none has, or once the plot shows the rates. */
     const char *hidden_rates;
+    const char
+        *objection; /* of the answer, to variants that the user's view could favour; or NULL */
+    const char *title_warning;      /* the title's words, if they must outlast it; or NULL */
     const char **cautions;          /* see chart_caution() */
     unsigned caution_count;
     const char *legend_heading; /* what the names of the variants leave out; or NULL */
@@ -181,6 +186,8 @@ void chart_remark(struct chart *chart, const char *text); /* an entry without a 
 void chart_caution(struct chart *chart, const char *text);
 /* What was simulated, and all notes; "" if there is nothing to say. It lives in the chart. */
 const char *chart_caption(struct chart *chart);
+/* If the present title is a warning, it moves below the plot. */
+void chart_replace_title(struct chart *chart, const char *title);
 /* Removes the line below the title. */
 void chart_omit_setup(struct chart *chart);
 

@@ -328,7 +328,7 @@ static bool write_chart(struct sample_plot *d, const struct plot_request *reques
                         struct failure *failure)
 {
     const struct subject *subject = d->subject;
-    struct extent extent = {.keeps_zero = true};
+    struct extent extent = {.keeps_zero = true, .begins_at_data = subject->style >= STYLE_CDF};
     size_t least = SIZE_MAX, most = 0;
     for (const struct lengths *s = d->samples; s < d->samples + d->runs->series_count; s++) {
         for (size_t i = spread_first(s->ranking.sorted, s->count); i < s->count; i++)
@@ -395,7 +395,7 @@ static bool find_subject(const struct plot_request *request, struct chart *chart
                            .words = chart_words(chart, is_statistic ? "%s of each run" : "%s",
                                                 wording_text(buffer, &chart->wording, words.text)),
                            .share = request->style == STYLE_TAIL ? "Share above this value (%)"
-                                                                 : "Share up to this value (%)",
+                                                                 : "Cumulative share (CDF, %)",
                            .noun = of_times ? "sample" : "run",
                            .if_empty = chart_words(chart, "no run has a value of %s", name),
                            .style = request->style};

@@ -301,7 +301,8 @@ bool names_check_labels(struct chart *chart, const struct plot_runs *runs, struc
 const char *legend_text(struct chart *chart, const struct plot_runs *runs, unsigned series,
                         const char *remark)
 {
-    const char *name = names_of_series(chart, runs, series);
+    const char *name
+        = caveats_with_design_gap(chart, runs, series, names_of_series(chart, runs, series));
     const char *caveats = caveats_words(chart, caveats_of_series(runs, series));
     if (*caveats != '\0' && (remark == NULL || strcmp(remark, caveats) != 0))
         name = chart_words(chart, "%s (%s)", name, caveats);

@@ -1,5 +1,6 @@
 /* Lays out one panel of a chart: its axes with their numbers, names and labels, its heading and its
  * tags. */
+#include <limits.h>
 #include <math.h>
 #include <string.h>
 
@@ -97,6 +98,8 @@ double panel_least_height(const struct sheet *s, const struct chart_panel *p, do
 
 /* ---- Tags ------------------------------------------------------------------------------------ */
 
+static constexpr double TEXT_REACH = 0.45; /* from the middle of a line of text to its top */
+
 struct spot {
     double x, y, width; /* x: of the text's begin */
 };
@@ -137,7 +140,33 @@ static bool is_clear(const struct chart_panel *p, const struct panel_box *box, s
            && text.y + SHEET_LINE / 2 < from.y;
 }
 
-/* Moves the text to the first free corner of the tag's point. False: it has none. */
+/* Narrows the part of a line, in shares of its length, to what lies within `reach` of 0 along one
+ * axis. */
+static void narrow(double part[2], double from, double to, double reach)
+{
+    const double first = (-reach - from) / (to - from), second = (reach - from) / (to - from);
+    part[0] = fmax(part[0], fmin(first, second));
+    part[1] = fmin(part[1], fmax(first, second));
+}
+
+static unsigned count_crossings(const struct chart_panel *p, const struct panel_box *box,
+                                const struct chart_bar *lines, unsigned count, struct spot text)
+{
+    const double middle = text.x + text.width / 2;
+    unsigned crossings = 0;
+    for (unsigned i = 0; i < count; i++) {
+        const struct spot from = spot_of(p, box, lines[i].x, lines[i].y);
+        const struct spot to = spot_of(p, box, lines[i].end_x, lines[i].end_y);
+        double part[2] = {0, 1};
+        narrow(part, from.x - middle, to.x - middle, text.width / 2);
+        narrow(part, from.y - text.y, to.y - text.y, TEXT_REACH);
+        crossings += isfinite(from.x + from.y + to.x + to.y) && part[0] < part[1];
+    }
+    return crossings;
+}
+
+/* Moves the text to the free corner of the tag's point that the fewest lines and bars cross. False:
+ * it has none. */
 static bool find_corner(const struct chart_panel *p, const struct panel_box *box,
                         const struct chart_tag *tag, const struct spot *taken, unsigned count,
                         struct spot *text)
@@ -146,12 +175,17 @@ static bool find_corner(const struct chart_panel *p, const struct panel_box *box
     const double right = point.x + CORNER_GAP, left = point.x - CORNER_GAP - text->width;
     const double above = point.y - CORNER_GAP, below = point.y + CORNER_GAP;
     const double corners[][2] = {{right, above}, {left, below}, {left, above}, {right, below}};
+    unsigned fewest = UINT_MAX;
     for (size_t i = 0; i < sizeof corners / sizeof *corners; i++) {
-        *text = (struct spot){corners[i][0], corners[i][1], text->width};
-        if (is_free(taken, count, *text) && is_clear(p, box, *text))
-            return true;
+        const struct spot spot = {corners[i][0], corners[i][1], text->width};
+        const unsigned crossings = count_crossings(p, box, p->lines, p->line_count, spot)
+                                   + count_crossings(p, box, p->bars, p->bar_count, spot);
+        if (crossings < fewest && is_free(taken, count, spot) && is_clear(p, box, spot)) {
+            fewest = crossings;
+            *text = spot;
+        }
     }
-    return false;
+    return fewest < UINT_MAX;
 }
 
 /* Each tag moves up until it is free. Returns the height that the tags need above the panel. */

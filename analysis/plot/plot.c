@@ -53,7 +53,7 @@ const struct plot_kind *plot_find(const char *name)
 static void take_texts(struct chart *chart, const struct plot_request *request)
 {
     if (request->title != NULL)
-        chart->title = request->title;
+        chart_replace_title(chart, request->title);
     if (request->title != NULL && *request->title == '\0')
         chart_omit_setup(chart);
     for (unsigned i = 0; i < chart->panel_count; i++) {
@@ -135,9 +135,8 @@ static bool build_kind(const struct plot_kind *kind, struct database *database,
                        struct plot_runs *runs, const struct plot_request *request,
                        struct chart *chart, struct failure *failure)
 {
-    const bool states_answer = request->title == NULL && !kind->over_time
-                               && !database_is_observed(database) && answer_applies(runs, request);
-    if (states_answer && !answer_give_title(database, runs, chart, failure))
+    const bool compares = !kind->over_time && !database_is_observed(database);
+    if (compares && !answer_tell(database, runs, request, chart, failure))
         return false;
     return kind->build != NULL ? kind->build(database, runs, request, chart, failure)
                                : preset_build(kind, database, runs, request, chart, failure);
@@ -196,6 +195,8 @@ static bool build_chart(const struct plot_kind *kind, struct database *database,
         explain_emptiness(chart, runs);
     if (runs->count > 0)
         name_scenario(kind, chart, runs);
+    if (chart->objection != NULL)
+        chart_caution(chart, chart->objection);
     if (chart->hidden_rates != NULL)
         chart_caution(chart, chart->hidden_rates);
     if (chart->omission != NULL)

@@ -32,6 +32,14 @@ struct rate_limit rates_unit(const struct verdict *v)
     return v->checks.objectives[0].rate_limit;
 }
 
+double rates_common_limit(const struct verdict *v)
+{
+    for (uint32_t i = 1; i < v->count; i++)
+        if (v->checks.objectives[i].rate_limit.per_day != rates_unit(v).per_day)
+            return 0;
+    return rates_unit(v).per_day;
+}
+
 bool rates_have_number(const struct verdict *v, const struct rate *rate)
 {
     return rate != NULL && rate_has_hits(rate) && !rate_is_below_display(rate, rates_unit(v));

@@ -18,6 +18,8 @@ bool rates_exist(const struct verdict *verdict);
 const struct rate *rates_find(const struct plot_runs *runs, const struct caveats *caveats);
 /* The limit that gives all rates their unit, as in the tables. */
 struct rate_limit rates_unit(const struct verdict *verdict);
+/* 0 if the variants have different limits. */
+double rates_common_limit(const struct verdict *verdict);
 /* Whether the tables give its value, and not "<1/year" or "none found". */
 bool rates_have_number(const struct verdict *verdict, const struct rate *rate);
 

@@ -16,6 +16,7 @@ struct extent {
     double low, high;      /* with the intervals */
     double least_finished; /* the least positive value that is no lower bound; 0: none */
     bool keeps_zero;       /* a logarithmic axis gets a place for 0, and for values below 1e-6 */
+    bool begins_at_data;   /* a linear axis needs no 0 */
 };
 
 /* Ignores a value that is NAN. The ends of the value's interval can be infinite or NAN. */

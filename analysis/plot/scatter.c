@@ -105,6 +105,14 @@ static void write_entry(struct chart *chart, const struct scatter *s, const stru
                 (struct chart_entry){text, .line = s->joined ? style : NULL, .point = style});
 }
 
+/* What stands before the name of a point. */
+static const char *rank_of(const struct scatter *s, const struct scatter_point *p)
+{
+    if (p->is_tied)
+        return "tie";
+    return s->has_stars ? "best" : "choice";
+}
+
 static void mark_choice(struct chart *chart, struct chart_panel *panel, const struct scatter *s,
                         const struct scatter_point *p)
 {
@@ -113,11 +121,11 @@ static void mark_choice(struct chart *chart, struct chart_panel *panel, const st
     ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, ring);
     chart_entry(chart, (struct chart_entry){s->choice, .point = CHOICE});
     if (s->joined)
-        write_name(chart, panel, s, p, chart_words(chart, "choice: %s", p->step));
+        write_name(chart, panel, s, p, chart_words(chart, "%s: %s", rank_of(s, p), p->step));
 }
 
-/* The choice has no point, so words at the lower end of the rates say where it lies. */
-static void name_low_choice(struct chart *chart, struct chart_panel *panel, const struct scatter *s,
+/* A winner has no point, so words at the lower end of the rates say where it lies. */
+static void name_low_winner(struct chart *chart, struct chart_panel *panel, const struct scatter *s,
                             const struct scatter_point *p)
 {
     struct scatter_point edge = *p;
@@ -126,7 +134,8 @@ static void name_low_choice(struct chart *chart, struct chart_panel *panel, cons
     else
         edge.x.estimate = s->x.axis.from;
     write_name(chart, panel, s, &edge,
-               chart_words(chart, "choice: %s, %s", s->joined ? p->step : p->name, p->low_rate));
+               chart_words(chart, "%s: %s, %s", rank_of(s, p), s->joined ? p->step : p->name,
+                           p->low_rate));
 }
 
 static void write_limit(struct chart *chart, const struct scatter *s)
@@ -143,12 +152,40 @@ static void write_limit(struct chart *chart, const struct scatter *s)
 
 static void note_low_rates(struct chart *chart, const struct scatter *s)
 {
-    for (const struct scatter_point *p = s->points; s->joined && p < s->points + s->count; p++)
-        if (p->low_rate != NULL && !has_place(s, p))
-            chart_caution(
-                chart,
-                chart_words(chart,
-                            "A line ends where false failovers are <1/year, or none was found"));
+    for (const struct scatter_point *p = s->points; s->joined && p < s->points + s->count; p++) {
+        if (p->low_rate == NULL || has_place(s, p))
+            continue;
+        const bool is_found = (s->y.axis.has_rates ? p->y : p->x).estimate > 0;
+        chart_caution(
+            chart, is_found ? "A line leaves the axis at a rate below 1/year"
+                            : chart_words(chart, "A line ends where no false failover was found"));
+    }
+}
+
+bool scatter_has_steps(const struct scatter *s)
+{
+    return s->joined && s->count <= SCATTER_NAMES_MAX;
+}
+
+/* Like a line, an interval leaves the axis of the rates without an arrowhead. */
+static void record_bars(struct chart *chart, struct chart_panel *panel, const struct scatter *s,
+                        struct scatter_value x, struct scatter_value y)
+{
+    if (!is_below(&s->x, x.low))
+        chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.low, y.estimate});
+    if (!is_below(&s->y, y.low))
+        chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.estimate, y.low});
+    chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.high, y.estimate});
+    chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.estimate, y.high});
+}
+
+static void record_line(struct chart *chart, struct chart_panel *panel, const struct scatter *s,
+                        const struct scatter_point *from, const struct scatter_point *to)
+{
+    const struct chart_bar line
+        = {scale_value(&s->x, from->x.estimate), scale_value(&s->y, from->y.estimate),
+           scale_value(&s->x, to->x.estimate), scale_value(&s->y, to->y.estimate)};
+    ARRAY_APPEND(&chart->arena, panel->lines, panel->line_count, line);
 }
 
 static void write_names(struct chart *chart, struct chart_panel *panel, const struct scatter *s,
@@ -197,25 +234,24 @@ void scatter_write(struct chart *chart, const struct scatter *s)
         const struct scatter_point *p = &s->points[i];
         const struct scatter_value x = placed(&s->x, p->x, has_place(s, p));
         const struct scatter_value y = placed(&s->y, p->y, has_place(s, p));
-        chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.low, y.estimate});
-        chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.high, y.estimate});
-        chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.estimate, y.low});
-        chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.estimate, y.high});
+        record_bars(chart, panel, s, x, y);
         CHART_ROW(chart, x.estimate, x.low, x.high, y.estimate, y.low, y.high,
-                  s->joined ? 0.55 + 0.75 * p->size : 1.15);
+                  s->joined && !scatter_has_steps(s) ? 0.55 + 0.75 * p->size : 1.15);
         if (!s->joined || i + 1 == s->count || p[1].look != p->look)
             chart_series_end(chart);
+        else
+            record_line(chart, panel, s, p, p + 1);
     }
     chart_block_end(chart);
     for (const struct scatter_point *p = s->points; p < s->points + s->count; p++)
         if (p->is_chosen && has_place(s, p))
             mark_choice(chart, panel, s, p);
-        else if (p->is_chosen && p->low_rate != NULL)
-            name_low_choice(chart, panel, s, p);
+        else if ((p->is_chosen || p->is_tied) && p->low_rate != NULL && !has_place(s, p))
+            name_low_winner(chart, panel, s, p);
     if (s->rate_limit > 0)
         write_limit(chart, s);
     note_low_rates(chart, s);
-    if (s->joined && s->count <= SCATTER_NAMES_MAX)
+    if (scatter_has_steps(s))
         write_steps(chart, panel, s);
     if (numbered)
         write_numbers(chart, panel, s);

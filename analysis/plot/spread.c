@@ -105,7 +105,8 @@ struct chart_panel *spread_write(struct chart *chart, const struct plot_runs *ru
         const double x = scale_value(scale, row->pooled);
         const char *text = chart_words(chart, "%s%s", row->text, caveats_doubt(chart, caveats));
         struct chart_tag tag = {x, i + (has_bins ? 0.67 : 0.76), text, .place = TAG_ON};
-        chart_mark(chart, &panel->y, i + 1, names_of_series(chart, runs, i));
+        chart_mark(chart, &panel->y, i + 1,
+                   caveats_with_design_gap(chart, runs, i, names_of_series(chart, runs, i)));
         const char *hazard = caveats_hazard(chart, caveats);
         panel->y.marks[i].colour = runs->several_algorithms ? colour : NULL;
         panel->y.marks[i].remark = hazard != NULL ? chart_words(chart, "(%s)", hazard) : NULL;

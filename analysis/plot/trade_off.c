@@ -22,7 +22,8 @@
 struct point {
     const struct table_row *x, *y;
     struct caveats caveats;
-    bool is_chosen; /* by the verdict */
+    bool is_chosen, is_tied; /* by the verdict */
+    bool is_below_axis;      /* its rate is */
     const char *low_rate; /* as in struct scatter_point */
 };
 
@@ -42,7 +43,7 @@ static bool is_drawn(const struct point *p)
 /* Whether the axes must have room for it. */
 static bool is_in_view(const struct point *p)
 {
-    return is_drawn(p) && (p->low_rate == NULL || p->is_chosen);
+    return is_drawn(p) && (!p->is_below_axis || p->is_chosen || p->is_tied);
 }
 
 static bool is_bound(const struct point *p)
@@ -136,6 +137,7 @@ static void list_lines(const struct trade *t, const struct axis *axis, struct sc
                                                  name,
                                                  .look = legend_look(t->runs, series),
                                                  .is_chosen = p->is_chosen,
+                                                 .is_tied = p->is_tied,
                                                  .size = at / (axis->count - 1.0),
                                                  .step = step_text(axis, at, chart),
                                                  .low_rate = p->low_rate};
@@ -147,6 +149,16 @@ static void list_lines(const struct trade *t, const struct axis *axis, struct sc
         chart_caution(chart, chart_words(chart, "Not shown: %s without %s",
                                          phrase_counted(t->count - s->count, "variant").text,
                                          has_rates ? "an estimate" : "a value"));
+}
+
+static void explain_steps(const struct trade *t, const struct axis *axis, const struct scatter *s,
+                          struct chart *chart)
+{
+    if (scatter_has_steps(s)) {
+        chart_remark(chart, chart_words(chart, "Point labels: %s",
+                                        names_of_factor(chart, t->runs, axis->key)));
+        return;
+    }
     struct arena *arena = &chart->arena;
     const char *ends = chart_words(chart, "%s to %s", caption_values(arena, axis->texts[0]),
                                    caption_values(arena, axis->texts[axis->count - 1]));
@@ -213,9 +225,11 @@ static bool find_points(struct database *database, struct trade *t, struct chart
             && !rates_have_number(t->runs->verdict, rates_find(t->runs, &p->caveats)))
             p->low_rate = chart_words(chart, "%s", points_rate_text(rates, i).text);
         const uint32_t group = p->caveats.run->group;
-        if (v != NULL && group != GROUP_NONE)
-            p->is_chosen
-                = v->is_advice ? v->outcome.choice == group : v->outcome.standings[group].has_star;
+        if (v == NULL || group == GROUP_NONE)
+            continue;
+        const struct outcome *o = &v->outcome;
+        p->is_chosen = v->is_advice ? o->choice == group : o->standings[group].has_star;
+        p->is_tied = !v->is_advice && o->no_choice == NO_CHOICE_TIE && o->standings[group].is_top;
     }
     return true;
 }
@@ -225,7 +239,7 @@ static bool has_outliers(const struct trade *t, const struct table *table, bool 
                          struct extent *e)
 {
     unsigned small = 0;
-    *e = (struct extent){.keeps_zero = true};
+    *e = (struct extent){.keeps_zero = true, .begins_at_data = true};
     for (unsigned i = 0; i < t->count; i++) {
         const struct table_row *row = &table->rows[i];
         if (is_in_view(&t->points[i]) && of_rest)
@@ -276,6 +290,18 @@ static struct scale scale_of(const struct trade *t, enum overlay_column axis, st
     return scale_of_metric(chart, &e, table->metric, wishes_log(t->request, axis, usual));
 }
 
+/* The axis of the rates decides which points the other one must hold. The user's range can show
+ * any of them. */
+static void find_low_points(struct trade *t, struct chart *chart)
+{
+    const struct points *rates = t->ys->has_rates ? t->ys : t->xs;
+    if (!rates->has_rates || chart->axes_may_change)
+        return;
+    const double least = scale_with_limit(t, rates, chart).axis.from;
+    for (unsigned i = 0; i < t->count; i++)
+        t->points[i].is_below_axis = rates->table.rows[i].estimate < least;
+}
+
 static bool write_chart(struct trade *t, struct chart *chart, struct failure *failure)
 {
     const struct metric_info *x = t->xs->table.metric, *y = t->ys->table.metric;
@@ -298,12 +324,13 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
     points_note_constants(chart, &t->ys->table);
     struct axis axis;
     struct scatter s = {.points = arena_array(&chart->arena, t->count, sizeof *s.points)};
+    find_low_points(t, chart);
     s.x = scale_of(t, OVERLAY_X, chart);
     s.y = scale_of(t, OVERLAY_Y, chart);
     const struct verdict *v = t->runs->verdict;
-    const bool has_stars = v != NULL && v->outcome.choice == GROUP_NONE;
-    s.choice = has_stars ? "best of those that pass" : "choice";
-    s.rate_limit = t->xs->has_rates || t->ys->has_rates ? rates_unit(v).per_day : 0;
+    s.has_stars = v != NULL && v->outcome.choice == GROUP_NONE;
+    s.choice = s.has_stars ? "best of those that pass" : "choice";
+    s.rate_limit = t->xs->has_rates || t->ys->has_rates ? rates_common_limit(v) : 0;
     write_csv(t, chart); /* while each variant is a series */
     s.joined = find_lines(t, &axis);
     if (!s.joined && t->count > SCATTER_NAMES_MAX)
@@ -319,7 +346,9 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
     legend_use_shades(chart, t->runs);
     scatter_write(chart, &s);
     add_signs(t, &s, chart);
-    if (!s.joined)
+    if (s.joined)
+        explain_steps(t, &axis, &s, chart);
+    else
         name_undrawn(t, chart);
     return true;
 }

@@ -168,6 +168,34 @@ static const char *conditions_text(const struct grid_cells *g, unsigned variant,
     return *text == '\0' && g->condition_count > 0 ? " in all cases" : text;
 }
 
+/* Whether the marks reach every value of every condition, so that these name no case. */
+static bool spans_all_values(const struct grid_cells *g, unsigned variant, const bool *marked)
+{
+    for (unsigned k = 0; k < g->condition_count; k++)
+        if (marked_values(g, g->conditions[k], variant, marked).lacking > 0)
+            return false;
+    return true;
+}
+
+/* A title has no table beside it. Instead of "in most cases", it names or counts the cases. */
+static const char *cases_text(const struct grid_cells *g, unsigned variant, const bool *marked)
+{
+    if (g->naming == NULL || !spans_all_values(g, variant, marked))
+        return conditions_text(g, variant, marked);
+    bool *others = arena_array(g->arena, g->count, sizeof *others);
+    uint32_t all = 0, hits = 0;
+    for (uint32_t i = 0; i < g->count; i++) {
+        others[i] = !marked[i];
+        all += g->variant_of[i] == variant;
+        hits += g->variant_of[i] == variant && marked[i];
+    }
+    if (hits == all)
+        return conditions_text(g, variant, marked);
+    if (g->is_brief || spans_all_values(g, variant, others))
+        return arena_format(g->arena, " in %u of %u cases", hits, all);
+    return arena_format(g->arena, " in all cases, except%s", conditions_text(g, variant, others));
+}
+
 /* ---- Lines ----------------------------------------------------------------------------------- */
 
 /* By variant; NULL for those without the mark. */
@@ -176,7 +204,7 @@ static const char **conditions_of_all(const struct grid_cells *g, const bool *ma
     const char **texts = new_texts(g->arena, g->variant_count);
     for (uint32_t i = 0; i < g->count; i++)
         if (marked[i] && texts[g->variant_of[i]] == NULL)
-            texts[g->variant_of[i]] = conditions_text(g, g->variant_of[i], marked);
+            texts[g->variant_of[i]] = cases_text(g, g->variant_of[i], marked);
     return texts;
 }
 
@@ -319,17 +347,50 @@ struct headlines headlines_find(struct arena *arena, const struct verdict *v)
     return is_needed ? lines : (struct headlines){.count = 0};
 }
 
+static const char *title_of(struct arena *arena, const struct headline *line)
+{
+    const char *text = arena_format(arena, "%s: %s", line->label, line->entries[0]);
+    for (unsigned i = 1; i < line->count; i++)
+        text = arena_format(arena, "%s;\n%s", text, line->entries[i]);
+    return text;
+}
+
+static bool shows_any_rate(const struct verdict *v)
+{
+    for (uint32_t i = 0; i < v->count; i++)
+        if (v->facts[i].shows_rate)
+            return true;
+    return false;
+}
+
+/* Short runs miss a rate that is far too high, so counts must not stand beside estimates. NULL if
+ * no estimate is too high. */
+static const char *rates_sentence(const struct grid_cells *g, const struct verdict *v)
+{
+    bool *is_high = arena_array(g->arena, g->count, sizeof *is_high);
+    bool *is_unknown = arena_array(g->arena, g->count, sizeof *is_unknown);
+    for (uint32_t i = 0; i < g->count; i++) {
+        is_unknown[i] = !v->facts[i].shows_rate;
+        is_high[i] = !is_unknown[i] && marks_runs(v, i, FAILURE_FALSE_FAILOVERS) > 0;
+    }
+    const struct headline high = line_of(g, "Too many false failovers", is_high);
+    const struct headline unknown = line_of(g, NULL, is_unknown);
+    if (high.count == 0)
+        return NULL;
+    if (unknown.count == 0)
+        return title_of(g->arena, &high);
+    return arena_format(g->arena, "%s;\nno estimate %s%s", title_of(g->arena, &high),
+                        g->variant_count > 1 ? "for " : "", headline_joined(g->arena, &unknown));
+}
+
 /* NULL if no cell has the failure. */
 static const char *failure_sentence(const struct grid_cells *g, const struct verdict *v,
                                     enum failure_mark mark)
 {
+    if (mark == FAILURE_FALSE_FAILOVERS && shows_any_rate(v))
+        return rates_sentence(g, v);
     const struct headline line = failure_line(g, v, mark);
-    if (!line.is_failure)
-        return NULL;
-    const char *text = arena_format(g->arena, "%s: %s", line.label, line.entries[0]);
-    for (unsigned i = 1; i < line.count; i++)
-        text = arena_format(g->arena, "%s;\n%s", text, line.entries[i]);
-    return text;
+    return line.is_failure ? title_of(g->arena, &line) : NULL;
 }
 
 const char *headlines_title(struct arena *arena, const struct verdict *v,
@@ -342,10 +403,12 @@ const char *headlines_title(struct arena *arena, const struct verdict *v,
     const char *title = NULL;
     for (enum failure_mark mark = 0; g.condition_count > 0 && mark < FAILURE_MARK_COUNT; mark++) {
         const char *text = failure_sentence(&g, v, mark);
-        if (text == NULL || (title != NULL && mark_words[mark].label == NULL))
+        /* Only the worst problem has a panel, but an unsafe one is also named at its data. */
+        if (text == NULL || (title != NULL && mark_words[mark].sign != SIGN_UNSAFE))
             continue;
         const char *before = title != NULL ? arena_format(arena, "%s.\n", title) : "";
-        if (strlen(before) + strlen(text) > TITLE_BYTES)
+        const bool names_variants = g.variant_count > 1; /* or the brief form would name nothing */
+        if (names_variants && strlen(before) + strlen(text) > TITLE_BYTES)
             text = failure_sentence(&brief, v, mark);
         if (title != NULL && strlen(before) + strlen(text) > TITLE_BYTES)
             break;

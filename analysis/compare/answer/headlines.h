@@ -31,7 +31,7 @@ struct headlines headlines_find(struct arena *arena, const struct verdict *verdi
  * `naming` can be NULL. */
 const char *headlines_of_stars(struct arena *arena, const struct verdict *verdict,
                                const struct naming *naming);
-/* For the title of a plot: a line for the worst failure, and the further lines that have room.
+/* For the title of a plot: a line for the worst failure, and further unsafe ones that have room.
  * NULL if no cell has a failure, or no factor is a condition. */
 const char *headlines_title(struct arena *arena, const struct verdict *verdict,
                             const struct naming *naming);

@@ -83,6 +83,14 @@ static bool fencing_helps(const struct telling *t, uint32_t variant)
     return true;
 }
 
+/* "bully has split brain" */
+static const char *having_hazards(const struct telling *t, struct name_list names,
+                                  const bool *among)
+{
+    return TEXT("%s %s %s", telling_names(t, names), names.count == 1 ? "has" : "have",
+                marks_nouns(t->arena, t->verdict, SIGN_UNSAFE, among));
+}
+
 void tell_unsafe(const struct telling *t, bool says_why)
 {
     struct name_list unsafe = {0}, fenced = {0};
@@ -102,8 +110,7 @@ void tell_unsafe(const struct telling *t, bool says_why)
     }
     if (says_why && unsafe.count > 0)
         telling_add_detail(
-            t, TEXT("%s %s %s%s.", telling_names(t, unsafe), unsafe.count == 1 ? "has" : "have",
-                    marks_nouns(t->arena, t->verdict, SIGN_UNSAFE, has_it),
+            t, TEXT("%s%s.", having_hazards(t, unsafe, has_it),
                     hides_it ? ", and a longer timeout may only outlast the faults" : ""));
     const bool helps_others = t->verdict->suggests_fencing; /* see tell_design_gap() */
     t->verdict->suggests_fencing |= fenced.count > 0;
@@ -125,11 +132,21 @@ static const char *not_safe_by_design(const struct telling *t, struct name_list 
 
 const char *telling_out_by_design(const struct telling *t)
 {
-    struct name_list out = {};
-    for (uint32_t i = 0; i < t->groups->count; i++)
-        if (t->standings[i].out == OUT_DESIGN)
+    struct name_list out = {}, unsafe = {};
+    bool *is_unsafe = arena_array(t->arena, t->groups->count, sizeof *is_unsafe);
+    for (uint32_t i = 0; i < t->groups->count; i++) {
+        is_unsafe[i] = t->entrants[i].is_unsafe;
+        if (is_unsafe[i])
+            telling_add_name(t, &unsafe, telling_name(t, i, false));
+        else if (t->standings[i].out == OUT_DESIGN)
             telling_add_name(t, &out, telling_name(t, i, false));
-    return out.count > 0 ? not_safe_by_design(t, out) : NULL;
+    }
+    if (out.count == 0)
+        return NULL;
+    if (unsafe.count == 0)
+        return not_safe_by_design(t, out);
+    /* Unnamed, an unsafe variant would seem to be the safer one. */
+    return TEXT("%s, and %s", having_hazards(t, unsafe, is_unsafe), not_safe_by_design(t, out));
 }
 
 static void tell_design_gap(const struct telling *t, bool needs_guard)

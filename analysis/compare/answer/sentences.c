@@ -449,6 +449,35 @@ static const char *without_stop(const struct telling *t, const char *sentence)
     return arena_text(t->arena, sentence, strlen(sentence) - strlen("."));
 }
 
+static bool is_warning(const struct verdict *v)
+{
+    const struct outcome *o = &v->outcome;
+    if (o->choice != GROUP_NONE)
+        return v->too_short == o->choice;
+    for (uint32_t i = 0; i < o->contest_count; i++)
+        if (o->contests[i].reason != NO_CHOICE_UNTESTED
+            && o->contests[i].reason != NO_CHOICE_SHORT_TIMEOUT)
+            return false;
+    return o->contest_count > 0;
+}
+
+/* Adds those who are out for other reasons than their safety, unless `rate_detail` tells that. */
+static const char *objection_of(const struct telling *t, const char *out_by_design)
+{
+    struct name_list names = {};
+    for (uint32_t i = 0; i < t->groups->count; i++) {
+        const enum exclusion out = t->standings[i].out;
+        if (out == OUT_SHORT_TIMEOUT && t->verdict->rate_detail != NULL)
+            continue;
+        if (out > OUT_LONG_TIMEOUT && out != OUT_DESIGN && out != OUT_UNSAFE)
+            telling_add_name(t, &names, telling_name(t, i, true));
+    }
+    if (names.count == 0)
+        return out_by_design;
+    return telling_join(t, out_by_design != NULL ? out_by_design : "", ". ",
+                        TEXT("The comparison rules out %s", telling_names(t, names)));
+}
+
 struct verdict_title sentences_title(struct arena *arena, const struct run_groups *groups,
                                      const struct contenders *all, const struct table *table,
                                      const struct verdict *verdict, const struct naming *naming)
@@ -460,7 +489,7 @@ struct verdict_title sentences_title(struct arena *arena, const struct run_group
     if (v.obstacle == NULL && v.outcome.condition_count > 1) {
         const char *problems = headlines_title(arena, &v, naming);
         if (problems != NULL || !is_grid(t))
-            return (struct verdict_title){.text = problems};
+            return (struct verdict_title){.text = problems, .objection = problems};
     }
     v.detail_count = 0;
     v.failover = NULL; /* the plot shows it */
@@ -470,6 +499,9 @@ struct verdict_title sentences_title(struct arena *arena, const struct run_group
     const char *out = v.obstacle == NULL ? telling_out_by_design(t) : NULL;
     if (out != NULL)
         title.text = TEXT("%s;\n%s", title.text, out);
+    title.is_warning = v.obstacle == NULL && is_warning(&v);
+    if (v.obstacle == NULL)
+        title.objection = title.is_warning ? title.text : objection_of(t, out);
     if (v.rate_detail != NULL)
         title.rate_detail = without_stop(t, v.rate_detail);
     return title;

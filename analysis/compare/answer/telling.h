@@ -59,7 +59,8 @@ const char *telling_label(const struct telling *t, uint32_t group);
 const char *telling_design_gap(const struct telling *t, uint32_t group);
 /* Adds what remains unsafe with the choice. */
 void tell_risks_of_choice(const struct telling *t, uint32_t choice);
-/* "bully and lease are not safe by design", of those that lose by that; or NULL. */
+/* "bully and lease are not safe by design", of those that lose by that, after those that were
+ * unsafe. NULL if none loses by its design. */
 const char *telling_out_by_design(const struct telling *t);
 /* Adds which variants lose to one that is safe by design. */
 void tell_out_by_design(const struct telling *t);

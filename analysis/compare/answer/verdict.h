@@ -119,6 +119,8 @@ struct verdict_title {
      * several conditions, it has the problems instead, if there are any. A newline separates its
      * statements. NULL if there is neither a rival nor a problem. */
     const char *text;
+    const char *objection;   /* only the problems, or who is out, without the choice; or NULL */
+    bool is_warning;         /* the best variant is untested, or its timeout is too short */
     const char *rate_detail; /* as in the verdict, without the full stop */
 };
 

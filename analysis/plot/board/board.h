@@ -67,12 +67,13 @@ struct board_panel {
     struct board_range range;
     struct board_point *overlay;
     unsigned overlay_count;
+    double common_limit; /* of PANEL_RATE, if all variants have the same one; or 0 */
     double period_days; /* of PANEL_RATE: as in struct rate_limit */
 };
 
 struct board_series {
     const char *name;       /* "" for the only curve */
-    const char *full_name;  /* with its hazard: "Bully (split brain)" */
+    const char *full_name;  /* "Lease (no fencing)"; of a curve also "Bully (split brain)" */
     bool is_unsafe;         /* in some cell */
     const char *colour;     /* "#RRGGBB" */
     unsigned letter, shape; /* of its marker, in a terminal and elsewhere; from 0 */

@@ -224,8 +224,8 @@ static void write_axes(const struct facet *f)
                         "timeout", COLOUR_QUIET, TYPE_RIGHT);
         }
     }
-    const double limit = cell_at(f, 0, 0)->limit;
-    if (f->panel->kind != PANEL_RATE || s->cells || !ruler_holds(&f->y, limit))
+    const double limit = f->panel->common_limit;
+    if (limit == 0 || s->cells || !ruler_holds(&f->y, limit))
         return;
     fprintf(s->out, "if (has_y(%.9g)) {\n", limit);
     rates_write_excess(s->out, 'y', limit, f->names_y);

@@ -3,10 +3,12 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/base/join.h"
 #include "analysis/compare/answer/marks.h"
 #include "analysis/compare/answer/verdict.h"
 #include "analysis/plot/board/reading.h"
 #include "analysis/plot/colours.h"
+#include "analysis/plot/legend.h"
 #include "analysis/plot/rates.h"
 #include "analysis/rate/words.h"
 
@@ -15,6 +17,7 @@ enum { ENDED_EARLY = FAILURE_MARK_COUNT, KIND_COUNT };
 
 #define MINOR_SHARE 0.2 /* of a cell's runs; a rarer problem gets no panel, unless it is unsafe */
 #define Z_95 1.959964
+static constexpr unsigned NAMES_MAX = 4; /* in a warning */
 
 /* ---- Hazards --------------------------------------------------------------------------------- */
 
@@ -29,8 +32,8 @@ static void name_unsafe_series(const struct board_reading *r)
                 caveats_add(&all, &r->plan->runs->runs[run]);
         const char *hazard = caveats_hazard(r->chart, all);
         series->is_unsafe = hazard != NULL;
-        series->full_name = series->name;
-        if (hazard != NULL)
+        series->full_name = caveats_with_design_gap(r->chart, r->plan->runs, i, series->name);
+        if (hazard != NULL && b->has_curves) /* a row has it beside its bar */
             series->full_name = *series->name != '\0'
                                     ? chart_words(r->chart, "%s (%s)", series->name, hazard)
                                     : hazard;
@@ -185,10 +188,11 @@ static unsigned count_problem(const struct board_reading *r, unsigned kind, stru
     p->is_unsafe = kind != ENDED_EARLY && mark_words[kind].sign == SIGN_UNSAFE;
     p->is_minor = !p->is_unsafe;
     p->has_rates = kind == FAILURE_FALSE_FAILOVERS && failures_have_rates(r);
+    p->yields_to_rates = kind >= FAILURE_FALSE_FAILOVERS;
     p->panel = (struct board_panel){
         PANEL_SHARE,
         chart_words(chart, "Runs with %s", noun),
-        "",
+        b->has_curves ? "95\u00a0% CI" : "",
         .problem = noun,
         .name = chart_words(chart, "share of runs with %s", noun),
         .cells = arena_array(&chart->arena, board_cell_count(b), sizeof(struct board_cell)),
@@ -280,6 +284,49 @@ static unsigned count_runs_with_false_failovers(const struct board_reading *r, u
     return count;
 }
 
+static bool lacks_estimate(const struct board_reading *r, unsigned at)
+{
+    const struct caveats *c = &r->caveats[at];
+    return c->runs > 0 && !caveats_never_led(*c) && rates_find(r->plan->runs, c) == NULL;
+}
+
+static bool has_any_estimate(const struct board_reading *r, unsigned series)
+{
+    const struct board *b = r->board;
+    for (unsigned facet = 0; facet < b->facet_count; facet++)
+        for (unsigned x = 0; x < b->x_count; x++)
+            if (rates_find(r->plan->runs, &r->caveats[board_index(b, facet, series, x)]) != NULL)
+                return true;
+    return false;
+}
+
+/* Names each curve that has no estimate at all, and the single points of the others. */
+static const char *name_unestimated(const struct board_reading *r)
+{
+    const struct board *b = r->board;
+    const struct plot_runs *runs = r->plan->runs;
+    struct arena *arena = &r->chart->arena;
+    bool *is_named = arena_array(arena, b->series_count, sizeof *is_named);
+    const char *names[NAMES_MAX];
+    unsigned count = 0;
+    for (unsigned at = 0; at < board_cell_count(b); at++) {
+        const struct plot_run *run = r->caveats[at].run;
+        if (!lacks_estimate(r, at) || is_named[run->series])
+            continue;
+        is_named[run->series] = !has_any_estimate(r, run->series);
+        const char *variant = caption_variant(arena, runs->groups->groups[run->group].name);
+        if (count < NAMES_MAX)
+            names[count]
+                = is_named[run->series]
+                      ? b->series[run->series].name
+                      : arena_format(arena, "“%s”", names_own_or_given(r->chart, runs, variant));
+        count++;
+    }
+    if (count > NAMES_MAX)
+        names[NAMES_MAX - 1] = arena_format(arena, "%u others", count - NAMES_MAX + 1);
+    return join_list(arena, names, count < NAMES_MAX ? count : NAMES_MAX, " and ");
+}
+
 struct board_panel failures_rates(const struct board_reading *r)
 {
     const struct verdict *v = r->plan->runs->verdict;
@@ -290,6 +337,7 @@ struct board_panel failures_rates(const struct board_reading *r)
                                 .cells = arena_array(&r->chart->arena, count, sizeof *panel.cells),
                                 .name = RATES_NAME,
                                 .is_logarithmic = true,
+                                .common_limit = rates_common_limit(v),
                                 .period_days = rates_unit(v).period_days};
     unsigned unknown = 0, affected = 0;
     for (unsigned at = 0; at < count; at++) {
@@ -310,14 +358,14 @@ struct board_panel failures_rates(const struct board_reading *r)
         cell->state = CELL_EMPTY;
         cell->text = hits > 0 ? chart_words(r->chart, "in %u of %u runs", hits, c->runs)
                               : caveats_absence(r->chart, *c, RATES_NO_ESTIMATE);
-        unknown += !caveats_never_led(*c);
+        unknown += lacks_estimate(r, at);
         affected += hits > 0;
     }
     if (unknown > 0 && r->board->has_curves)
-        chart_caution(r->chart,
-                      chart_words(r->chart,
-                                  "No estimate for %s; the runs of %u had false failovers",
-                                  phrase_counted(unknown, "point").text, affected));
+        chart_caution(
+            r->chart,
+            chart_words(r->chart, "No estimate for %s; the runs had false failovers at %u of %s",
+                        name_unestimated(r), affected, phrase_counted(unknown, "point").text));
     rates_note(r->chart);
     return panel;
 }

@@ -185,47 +185,54 @@ static bool add_costs(const struct board_reading *r, unsigned most)
     return good;
 }
 
-/* The metric of the first objective; with `must_fail`, of the first one that a variant fails. */
-static bool add_objective(const struct board_reading *r, bool must_fail)
+/* The metric of the first objective with this result, or a worse one, in some variant. */
+static bool add_objective(const struct board_reading *r, enum objective_result least)
 {
     const struct objective_verdicts *all = r->plan->objectives;
     bool good = true;
     for (uint32_t group = 0; group < r->plan->runs->groups->count; group++)
         for (size_t i = 0; good && has_room(r->board) && i < all[group].count; i++)
-            if (!must_fail || all[group].all[i].result == OBJECTIVE_FAIL)
+            if (r->plan->metric_count == 0 && all[group].all[i].result >= least)
                 good = add_if(r, (uint32_t) (all[group].all[i].metric - metric_infos), always);
     return good;
 }
 
-/* An unsafe row says so beside its bar, and then needs no second panel. Returns whether a problem
- * decides. */
-static bool add_worst_problem(const struct board_reading *r)
+/* NULL if all are minor. */
+static const struct board_problem *worst_problem(const struct board_reading *r)
 {
-    struct board *b = r->board;
-    for (const struct board_problem *p = r->problems; p < r->problems + r->problem_count; p++) {
-        if (p->is_minor)
-            continue;
-        if (has_room(b) && p->has_rates)
-            add_rates(r);
-        else if (has_room(b) && (b->has_curves || !p->is_unsafe))
-            b->panels[b->panel_count++] = p->panel;
-        return true;
-    }
-    return false;
+    for (const struct board_problem *p = r->problems; p < r->problems + r->problem_count; p++)
+        if (!p->is_minor)
+            return p;
+    return NULL;
 }
 
-/* Without a problem, the second panel has an objective or a cost. */
+/* An unsafe row says so beside its bar, and then needs no second panel. */
+static bool needs_share(const struct board *b, const struct board_problem *p, bool has_rates)
+{
+    return (b->has_curves || !p->is_unsafe) && !(has_rates && p->yields_to_rates);
+}
+
+/* The rates decide between timeouts. Otherwise an objective that is not met and a worse problem
+ * come before them. Without any problem, the second panel has an objective or a cost. */
 static bool add_second(const struct board_reading *r)
 {
     struct board *b = r->board;
-    const bool is_default = r->plan->metric_count == 0;
-    if (has_room(b) && shows_rates(r))
+    const struct verdict *v = r->plan->runs->verdict;
+    const struct board_problem *worst = worst_problem(r);
+    const bool needs_rates = shows_rates(r) || (worst != NULL && worst->has_rates);
+    if (has_room(b) && shows_rates(r) && choice_compares_timeouts(v->entrants, v->count))
         add_rates(r);
-    if (is_default && !add_objective(r, true))
+    if (!add_objective(r, OBJECTIVE_FAIL))
         return false;
-    if (add_worst_problem(r) || !is_default)
+    if (has_room(b) && worst != NULL && needs_share(b, worst, needs_rates))
+        b->panels[b->panel_count++] = worst->panel;
+    if ((needs_rates || worst == NULL) && !add_objective(r, OBJECTIVE_TOO_FEW_RUNS))
+        return false;
+    if (has_room(b) && needs_rates)
+        add_rates(r);
+    if (worst != NULL || r->plan->metric_count > 0)
         return true;
-    if (!add_objective(r, false) || !add_costs(r, USUAL_PANELS))
+    if (!add_objective(r, OBJECTIVE_PASS) || !add_costs(r, USUAL_PANELS))
         return false;
     if (!has_room(b) || factors_find(&r->plan->factors, "cluster.nodes") == NULL)
         return true;

@@ -226,15 +226,19 @@ static bool shows_untested(const struct board_reading *r)
 
 /* ---- Scales ---------------------------------------------------------------------------------- */
 
+/* Whether the panel has messages by the size of the cluster. */
+static bool shows_growth(const struct board_reading *r, const struct board_panel *p)
+{
+    return metric_traits_of(p->metric).subject == ABOUT_MESSAGES && r->board->has_curves
+           && strcmp(r->plan->x.key, "cluster.nodes") == 0;
+}
+
 static bool has_guides(const struct board_reading *r, const struct board_panel *p)
 {
     const struct board_plan *plan = r->plan;
-    const bool counts_messages
-        = metric_traits_of(p->metric).subject == ABOUT_MESSAGES && p->metric->unit == UNIT_COUNT;
-    const bool is_over_size = r->board->has_curves && strcmp(plan->x.key, "cluster.nodes") == 0;
     const bool is_subject = plan->metric_count > 0 || p == r->board->panels;
-    const bool shows_growth = counts_messages && is_over_size && is_subject;
-    return plan->has_guides || (shows_growth && plan->y_log != LOG_NO);
+    const bool counts_messages = shows_growth(r, p) && p->metric->unit == UNIT_COUNT;
+    return plan->has_guides || (counts_messages && is_subject && plan->y_log != LOG_NO);
 }
 
 /* `shows_power`: a logarithmic axis suits the values, however little they span. */
@@ -308,8 +312,8 @@ static void make_x_axis(const struct board_reading *r)
     const struct extent e = axis_extent(&plan->x);
     bool shows_power = false;
     for (const struct board_panel *p = b->panels; p < b->panels + b->panel_count; p++)
-        shows_power
-            |= p->kind == PANEL_METRIC && p->is_logarithmic && (has_wide_x(plan) || p->has_guides);
+        if (p->kind == PANEL_METRIC && p->is_logarithmic)
+            shows_power |= has_wide_x(plan) || p->has_guides || shows_growth(r, p);
     b->x = axis_to_scale(&plan->x, r->chart, wish_for(r, OVERLAY_X, shows_power && e.least > 0));
     if (plan->x.kind == VALUES_DURATIONS && b->facet_count == 1 && r->request->x_label == NULL)
         put_units_on_marks(r);

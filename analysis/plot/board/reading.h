@@ -16,6 +16,7 @@ struct board_problem {
     bool is_unsafe;
     bool is_minor; /* it is rare and not unsafe, or a cell already says "no leader" */
     bool has_rates; /* the panel of the estimated rates replaces this one */
+    bool yields_to_rates; /* it is no worse than false failovers */
 };
 
 struct board_reading {

@@ -118,7 +118,7 @@ static struct table_part part_of(const struct board *b, const struct sheet *s)
     const double most = fmin(NAME_SHARE * s->width, NAME_WIDTH);
     t.measure.out = NULL;
     for (unsigned i = 0; i < b->series_count; i++)
-        t.names = fmax(t.names, pen_width(s, b->series[i].name, TYPE_BOLD));
+        t.names = fmax(t.names, pen_width(s, b->series[i].full_name, TYPE_BOLD));
     for (unsigned i = 0; i < b->facet_count; i++) {
         const char *heading = b->facets[i].heading;
         const double room = b->series_count > 1 ? 0.7 * most : most;
@@ -256,7 +256,7 @@ static double write_name(const struct table_part *t, const struct sheet *s, cons
                          double top)
 {
     return pen_paragraph(s, SHEET_EDGE + t->headings, top, t->names - WORD_GAP,
-                         t->board->series[row->series].name, COLOUR_INK,
+                         t->board->series[row->series].full_name, COLOUR_INK,
                          row->at == t->board->choice ? TYPE_BOLD : TYPE_LEFT);
 }
 

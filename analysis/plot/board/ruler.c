@@ -165,6 +165,8 @@ struct ruler ruler_within(enum metric_unit unit, bool is_logarithmic, struct boa
     return cut(&around, range.from, range.to, is_logarithmic);
 }
 
+static constexpr double LEAST_SPAN = 0.01; /* of the values; less would magnify mere noise */
+
 /* The wide interval of a few runs must not squeeze the curves. */
 static double highest(const struct extent *e)
 {
@@ -179,6 +181,8 @@ struct ruler ruler_around(enum metric_unit unit, bool is_logarithmic, const stru
         return tight_logarithmic(unit, e->least_positive, high, steps);
     if (unit == UNIT_RATIO)
         return linear(unit, e->least < 1 - 1e-7 ? e->least : 0.99, 1, steps);
+    if (e->begins_at_data && high > 0 && high > (1 + LEAST_SPAN) * e->low)
+        return linear(unit, fmax(e->low, 0), high, steps);
     return linear(unit, 0, high > 0 ? high : 1, steps);
 }
 

@@ -17,7 +17,8 @@ struct ruler {
 /* All that a panel draws in `count` facets from `first` on. */
 struct extent ruler_extent(const struct board *b, const struct board_panel *p, unsigned first,
                            unsigned count);
-/* Has at most `steps` >= 2 steps. A linear one begins at 0, unless it shows a share. */
+/* Has at most `steps` >= 2 steps. A linear one begins at 0, unless it shows a share, or the extent
+ * begins at its data. */
 struct ruler ruler_around(enum metric_unit unit, bool is_logarithmic, const struct extent *e,
                           unsigned steps);
 /* For given ends, which need not be round. */

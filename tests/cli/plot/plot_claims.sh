@@ -94,7 +94,7 @@ says 'no value in 2 of 6 runs'
 ends_with 0 sweep gap.yaml --vary faults.2.at=3s,4s,8s,12s,13s --vary bully.require_majority=false,true --runs 1 --db lines.db
 draws lines.db --kind trade-off --x downtime.max --y messages_per_second
 inside plot.gp says 'without a value'
-says 'Small to large'
+inside plot.gp says 'Point labels: '
 
 # ---- The worst problem has the panel, and the caption and the CSV also have the second one ----
 cat >redis.yaml <<'YAML'

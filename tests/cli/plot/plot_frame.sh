@@ -98,7 +98,7 @@ done
 # ---- A line keeps its name if a range cuts off its end ----
 sweeps --vary algorithm=raft,bully,lease --vary faults.0.for=100ms,1s,2s
 draws s.db --kind trade-off --x-range 0s..200ms
-inside texts says 'Small to large markers' Raft Bully
+inside texts says 'Point labels: pause length' Raft Bully
 
 # ---- In a terminal, each row of a heatmap stands beside its name ----
 if installed gnuplot; then

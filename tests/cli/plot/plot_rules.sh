@@ -108,9 +108,9 @@ awk -F'[(,]' -v width="$width" '$2 > width { exit 1 }' out || fail "a text has l
 
 # ---- A name stands at the last point of a range, also if the rate's rounding exceeds it ----
 draws curves.db --variant lease --variant raft --metric downtime.total --log none --x-range 0%..5%
-name=$(grep '^set label "Lease"' plot.gp | grep -o 'first [0-9.]*')
+name=$(grep '^set label "Lease (no fencing)"' plot.gp | grep -o 'first [0-9.]*')
 draws curves.db --variant lease --variant raft --metric downtime.total --log none --x-range 0%..6%
-equal 'the height of a name' "$name" "$(grep '^set label "Lease"' plot.gp | grep -o 'first [0-9.]*')"
+equal 'the height of a name' "$name" "$(grep '^set label "Lease (no fencing)"' plot.gp | grep -o 'first [0-9.]*')"
 
 # ---- A band that leaves its panel has short edges, because gnuplot clips long ones wrongly ----
 draws curves.db --metric downtime.total --log none --y-range 0s..1s

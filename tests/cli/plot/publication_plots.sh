@@ -28,21 +28,23 @@ for text in x.parse("picture.svg").findall(".//{*}text"): print("".join(text.ite
 # ---- The usual picture ----
 for kind in heatmap sensitivity trade-off; do
     draw --kind $kind
-    matches '^Raft$' '^Bully$' '^Ring' '^Viewstamped Replication$' '^Lease$' '^Lost time per run( \(s\))?$'
+    gap=' \(no fencing\)'
+    [ $kind != heatmap ] || gap=
+    matches '^Raft$' "^Bully$gap$" '^Ring' '^Viewstamped Replication$' "^Lease$gap$" '^Lost time per run( \(s\))?$'
     omits cluster.nodes lost_time
 done
 matches '^Messages per second$' # nobody has needless elections
 draw --kind messages
 matches '^Messages per re-election$'
 draw --kind messages --metric messages_per_election
-matches '^Messages per election$' '^Bully$' '^Viewstamped Replication$'
+matches '^Messages per election$' '^Bully \(no fencing\)$' '^Viewstamped Replication$'
 # These two curves overlap, so each needs its own colour.
 ends_with 0 plot paper.db --kind messages --metric messages_per_election -o - --format gp
-[ "$(awk '/^ *.curve[0-9] with lines/ { print $NF == "\\" ? $(NF - 1) : $NF }' out | tr -d , | sort -u | wc -l)" = 5 ] || fail "two algorithms have one look"
+[ "$(sed -n 's/^ *.curve[0-9] with lines.* linecolor rgb \([^ ,]*\).*/\1/p' out | sort -u | wc -l)" = 5 ] || fail "two algorithms have one look"
 draw --kind sensitivity --metric availability --metric downtime.mean
 matches '^Availability including the start$' 'uptime does not' '^100%$' '^Mean outage$' '^0[.][0-9] s$' '^Number of nodes'
 omits 110
-[ "$(grep -c '^Lease$' out)" = 2 ] || fail "not each panel names its curves"
+[ "$(grep -cE '^Lease( \(no fencing\))?$' out)" = 2 ] || fail "not each panel names its curves"
 ends_with 0 plot paper.db --kind sensitivity --terminal
 says 'Lost time per run' 'Viewstamped Replication'
 
