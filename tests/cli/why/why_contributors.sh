@@ -85,7 +85,7 @@ in_full 0 why s.yaml --no-advice
 omits '800 ms'
 scenario lease 3 5m 'lease: {retry_period: 5s, release_on_cancel: true}' 'network: {transport: tcp}' 'workload: {interval: 1s}' \
     'faults: [{at: 60s, wipe: store}]'
-ask --seed 2
+ask --seed 10
 holds "instr(j -> '\$.story.steps', 'too late') = 0"
 
 # ---- Equal priorities are a cause if members tie, but not if others only choose another leader --------

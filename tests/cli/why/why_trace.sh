@@ -48,7 +48,7 @@ says 'ten seconds'
 # ---- A lease that the store has lost has not expired ----
 why 'algorithm: lease, duration: 60s, lease: {retry_period: 5s}' '{at: 20s, crash: leader}, {at: 25s, wipe: store}'
 ends_with 0,1 why s.yaml --no-advice --election 2 && says 'lost its data' && omits 'expired'
-ends_with 0,1 why s.yaml --no-advice --seed 2 --election 2 --set duration=2m --set 'faults=[{at: 60s, wipe: store}]'
+ends_with 0,1 why s.yaml --no-advice --seed 10 --election 2 --set duration=2m --set 'faults=[{at: 60s, wipe: store}]'
 says 'lost its data' && omits 'expired' 'too late'
 ends_with 0,1 why s.yaml --no-advice --election 2 --set 'faults=[{at: 20s, crash: leader}, {at: 25s, for: 1s, crash: store}]'
 says 'expired' && omits 'lost its data'
