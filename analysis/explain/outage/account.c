@@ -70,7 +70,10 @@ static void book(struct accountant *a, struct outage_part piece, struct sim_rang
             = piece_of(PART_OBSTACLE, ends_with_fault ? piece.fault : NO_FAULT);
         named.words = arena_format(&a->account->arena, "%s", o->words);
         named.setting = o->setting;
-        account_add(a->account, a->record, piece, (struct sim_range){time.min, both.min}, node,
+        /* Only the end of the time is the begin or the end of a fault. */
+        const struct outage_part earlier
+            = piece.kind == PART_UNTIL_FAULT ? piece_of(PART_UNDECIDED, NO_FAULT) : piece;
+        account_add(a->account, a->record, earlier, (struct sim_range){time.min, both.min}, node,
                     peer);
         account_add(a->account, a->record, named, both, NODE_NONE, NODE_NONE);
         time.min = both.max;

@@ -27,7 +27,7 @@ enum part_kind {
     PART_HINDERED,    /* elections failed for as long as a fault lasted */
     PART_ROUNDS,      /* of a storm, one for each piece */
     PART_UNTIL_FAULT, /* the recovery began with a fault, or with its end */
-    PART_UNDECIDED,   /* the run ended, or the quorum was lost, before anybody won */
+    PART_UNDECIDED,   /* nobody won before the run ended, or an obstacle or a quorum loss */
     PART_WITH_LEADER, /* of an outage of writes */
     PART_UNEXAMINED,  /* whole outages, one for each piece */
     PART_REST         /* small parts, and time without a recorded cause */

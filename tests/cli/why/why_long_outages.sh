@@ -23,6 +23,10 @@ ask --set 'faults=[{at: 40s, kill: n1}]' --set 'cluster.priorities={n2: -1, n3: 
 takes obstacle '' 255 260
 ask --set 'faults=[{at: 30s, for: 60s, block: {from: n1, to: [n2, n3]}}]' --set 'workload={interval: 1s}'
 takes obstacle '' 59 60
+scenario 'system: redis_sentinel' 'workload: {interval: 1s}' 'faults: [{at: 30s, for: 100s, block: {from: n1, to: [n2, n3, s1]}}]'
+ask
+takes obstacle quorum 65 70
+takes until_fault '' 0 0 # the fault does not end when the obstacle begins
 
 # ---- The other systems --------------------------------------------------------------------------------
 scenario 'system: postgres_lock' 'faults: [{at: 60s, for: 10s, crash: leader}]'
