@@ -28,6 +28,17 @@ scenario 500ms..520ms 'faults: [{at: 5s, latency: 20ms..25ms}, {at: 10s, crash: 
 ask --seed 5
 blames_range 40 50
 
+# ---- What makes a vote take most of the shortest timeout is a cause, too ------------------------------
+names() { holds "EXISTS (SELECT 1 FROM json_tree(j, '\$.contributors') WHERE key = 'key' AND value = '$1')"; }
+scenario 150ms..200ms 'disk: {sync: 70ms..90ms}'
+ask --set raft.heartbeat_interval=50ms
+names disk.sync
+names raft.election_timeout
+scenario 150ms..200ms 'network: {latency: 70ms..90ms}'
+ask --set raft.heartbeat_interval=50ms
+names network.latency
+names raft.election_timeout
+
 # ---- Storms with another cause keep it, although the range is narrow ----------------------------------
 scenario 500ms..520ms 'network: {latency: 1ms..3ms}' 'disk: {sync: 1500ms}'
 ask
