@@ -298,7 +298,7 @@ static const struct json_key {
      "downtime, storms, elections, false_failovers, bad_false_failovers (not after a one-time "
      "stall); condition: `failed_goal` or `problem`"},
     {NULL, "attributions[].kind",
-     "one, together, either, several, no_fault, idle, earlier, remote, chance or untested"},
+     "one, together, either, several, no_fault, idle, earlier, chance or untested"},
     {NULL, "attributions[].causes[]", "index into `causes`, from 0"},
     {NULL, "contributors[].of",
      "what a setting or a condition causes: as in `attributions`, or `story`"},
@@ -320,7 +320,7 @@ static const struct json_key {
     {NULL, "role", "first leader, successor of a lost leader, or challenger of a healthy one"},
     {NULL, "fault", "number of the fault that caused it, or null"},
     {NULL, "experiment",
-     "confirmed, either, unconfirmed, several, usual or untested; null: none was made"},
+     "confirmed, indirect, either, unconfirmed, several, usual or untested; null: none was made"},
     {NULL, "second_fault", "with `either`: the fault that causes it, too; or null"},
     {NULL, "outage_parts[].duration_ns",
      "the parts add up to `outage`, or else to the outage that `election` ended"},

@@ -10,6 +10,7 @@
 #include "analysis/record/observed.h"
 #include "analysis/record/time_scale.h"
 #include "analysis/record/work.h"
+#include "scenarios/language/text/wording.h"
 
 #define SUSPECTS_MAX 8u
 
@@ -179,12 +180,21 @@ static const struct run_result *without(struct counterfactuals *x, uint32_t faul
     return counterfactual_result(x, (struct omission){OMIT_ROWS, fault, second});
 }
 
+/* A rare election or outage disappears with any change, so one run proves little about a fault from
+ * which the cluster had long recovered. */
+static bool may_be_indirect(const struct run_record *record, const struct run_symptom *s,
+                            uint32_t fault)
+{
+    return (s->kind == RUN_SYMPTOM_ELECTION || s->kind == RUN_SYMPTOM_NO_LEADER)
+           && fault_is_past(record->scenario, &record->result, fault, s->begin);
+}
+
 static bool confirm(struct counterfactuals *x, struct blame *b, uint32_t fault)
 {
     const struct run_result *r = without(x, fault, NO_FAULT);
     if (r == NULL || shows(r, &b->symptom))
         return false;
-    b->outcome = BLAME_CONFIRMED;
+    b->outcome = may_be_indirect(x->record, &b->symptom, fault) ? BLAME_INDIRECT : BLAME_CONFIRMED;
     b->fault = fault;
     b->left = overlap(r, &b->symptom);
     return true;
@@ -233,29 +243,10 @@ static void find_other_cause(struct counterfactuals *x, struct blame *b)
     }
 }
 
-/* A rare election disappears with any change. So a fault that no event points at, and that can at
- * most have decided who leads, is no suspect once the cluster has recovered from it. */
-static struct suspects without_past(const struct run_record *record, const struct blame *b,
-                                    struct suspects all)
-{
-    if (b->symptom.kind != RUN_SYMPTOM_ELECTION && b->symptom.kind != RUN_SYMPTOM_NO_LEADER)
-        return all;
-    struct suspects kept = {.count = 0};
-    for (uint32_t i = 0; i < all.count; i++) {
-        if (all.ages[i] > time_scale_reach(record->scenario)
-            && fault_only_moves_leader(&record->result, all.faults[i]))
-            continue;
-        kept.faults[kept.count] = all.faults[i];
-        kept.ages[kept.count++] = all.ages[i];
-    }
-    return kept;
-}
-
 static void find_untraced(struct counterfactuals *x, struct blame *b)
 {
-    const struct suspects all = suspects_of(x->record, b, b->symptom.caused_by);
-    const struct suspects s = without_past(x->record, b, all);
-    b->outcome = s.count == 0 && all.count > 0 ? BLAME_NO_FAULTS : BLAME_SEVERAL;
+    const struct suspects s = suspects_of(x->record, b, b->symptom.caused_by);
+    b->outcome = BLAME_SEVERAL;
     for (uint32_t i = 0; i < s.count; i++) {
         if (without(x, s.faults[i], NO_FAULT) == NULL || confirm(x, b, s.faults[i]))
             return;
@@ -306,7 +297,7 @@ struct blame blame_election(struct counterfactuals *x, const struct election_row
     const bool only_started
         = *cause == ROOT_RESTART && fault_does(&x->record->result, b.fault, FAULT_STARTS);
     const bool is_certain = *cause == ROOT_TAKEOVER || *cause == ROOT_WATCHDOG || only_started;
-    if (b.fault != *fault && b.fault != NO_FAULT && !is_certain)
+    if (b.fault != *fault && b.fault != NO_FAULT && !is_certain && b.outcome != BLAME_INDIRECT)
         *cause = cause_of_fault(&x->record->result, b.fault);
     else if (b.outcome == BLAME_SEVERAL && (*cause == ROOT_TIMEOUT || *cause == ROOT_STARTUP))
         *cause = ROOT_FAULT;
@@ -438,6 +429,13 @@ static void print_outcome(FILE *out, const struct run_record *record, const stru
         else
             fprintf(out, "this %s does not happen.", noun);
         return;
+    case BLAME_INDIRECT:
+        fprintf(out, "Without %s, this %s does not happen. That fault was over %s earlier, ",
+                fault_occurrence_name(record, b->fault).text, noun,
+                phrase_time(age_of(&record->result, b->fault, b->symptom.begin)).text);
+        wording_put(out, &record->scenario->wording,
+                    "so the effect may be indirect: another leader, or other random timing.");
+        return;
     case BLAME_EITHER:
         fault_print(out, record, b->second);
         fprintf(out, ". With it, the %s happens even without %s; without both, it does not.", noun,
@@ -535,10 +533,10 @@ void fault_json(struct json *j, const char *key, uint32_t fault)
 void blame_json(struct json *j, const struct blame *b)
 {
     static const char *const names[]
-        = {[BLAME_NO_FAULTS] = NULL,     [BLAME_CONFIRMED] = "confirmed",
-           [BLAME_EITHER] = "either",    [BLAME_UNCONFIRMED] = "unconfirmed",
-           [BLAME_SEVERAL] = "several",  [BLAME_USUAL] = "usual",
-           [BLAME_UNTESTED] = "untested"};
+        = {[BLAME_NO_FAULTS] = NULL,      [BLAME_CONFIRMED] = "confirmed",
+           [BLAME_EITHER] = "either",     [BLAME_UNCONFIRMED] = "unconfirmed",
+           [BLAME_SEVERAL] = "several",   [BLAME_USUAL] = "usual",
+           [BLAME_UNTESTED] = "untested", [BLAME_INDIRECT] = "indirect"};
     json_text(j, "experiment", names[b->outcome]);
     fault_json(j, "second_fault", b->second);
 }

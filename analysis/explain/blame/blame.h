@@ -28,8 +28,9 @@ struct run_symptom {
 };
 
 enum blame_outcome {
-    BLAME_NO_FAULTS,   /* no fault had begun, or all were long over */
+    BLAME_NO_FAULTS,   /* no fault had begun, so there is nothing to omit */
     BLAME_CONFIRMED,   /* the symptom disappears without `fault` */
+    BLAME_INDIRECT,    /* so it does, but that may be chance; see fault_is_past() */
     BLAME_EITHER,      /* it disappears only without both `fault` and `second` */
     BLAME_UNCONFIRMED, /* it stays without `fault` */
     BLAME_SEVERAL,     /* it disappears without all faults, but no single one was found */

@@ -171,12 +171,15 @@ static struct delivery_error recent_error(const struct traced_run *run, node_id 
                                           sim_ns to, int times)
 {
     struct delivery_error t = delivery_between(run, node, NODE_NONE, from, to);
+    const sim_ns now = to;
     sim_ns span = to - from + MILLISECOND;
     for (; t.kind == DELIVERY_OK && times > 0 && from > 0; times--, span *= 2) {
         to = from;
         from = from > span ? from - span : 0;
         *run->incomplete |= run->history->skipped && from < run->history->from;
         t = delivery_between(run, node, NODE_NONE, from, to);
+        if (delivery_is_outdated(run, &t, now))
+            return (struct delivery_error){DELIVERY_OK, .fault = NO_FAULT};
     }
     return t;
 }

@@ -1,5 +1,7 @@
 #include "analysis/explain/history/delivery.h"
 
+#include "analysis/record/time_scale.h"
+
 const struct record *message_end(const struct history *h, const struct record *sent, sim_ns until)
 {
     for (const struct record *r = sent + 1;
@@ -340,4 +342,14 @@ struct delivery_error delivery_between(const struct traced_run *run, node_id lea
         if (is_old(run, &s.tallies[i].first, from, to))
             s.tallies[i] = (struct tally){.first = s.tallies[i].first, .kept = WEIGHT_MIN};
     return worst(&s);
+}
+
+/* A message that is lost to a closed connection has no fault, so its own time decides. */
+bool delivery_is_outdated(const struct traced_run *run, const struct delivery_error *t, sim_ns now)
+{
+    if (t->kind != DELIVERY_DOWN && t->kind != DELIVERY_STOPPED && t->kind != DELIVERY_PAUSED)
+        return false;
+    if (t->fault != NO_FAULT)
+        return fault_is_past(run->scenario, run->result, t->fault, now);
+    return sim_add(t->message.sent->at, time_scale_reach(run->scenario)) < now;
 }

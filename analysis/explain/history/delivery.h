@@ -68,6 +68,9 @@ sim_ns usual_latency(const struct scenario *s);
 struct delivery_error delivery_between(const struct traced_run *run, node_id leader,
                                        node_id listener, sim_ns from, sim_ns to);
 
+/* Whether the error shows only that a node was down or paused long before `now`. */
+bool delivery_is_outdated(const struct traced_run *run, const struct delivery_error *t, sim_ns now);
+
 /* No record after this time matters to the messages that were due until `to`. */
 sim_ns delivery_horizon(const struct run_result *result, sim_ns to);
 

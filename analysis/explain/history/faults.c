@@ -1,5 +1,6 @@
 #include "analysis/explain/history/faults.h"
 
+#include "analysis/record/time_scale.h"
 #include "sim/cluster/needs.h"
 
 uint32_t fault_of(const struct record *r)
@@ -21,11 +22,13 @@ bool fault_does(const struct run_result *result, uint32_t fault, enum fault_effe
     return fault != NO_FAULT && (fault_kinds[result->faults[fault].kind]->effects & effect) != 0;
 }
 
-bool fault_only_moves_leader(const struct run_result *result, uint32_t fault)
+bool fault_is_past(const struct scenario *s, const struct run_result *result, uint32_t fault,
+                   sim_ns at)
 {
-    return fault_does(result, fault,
-                      FAULT_CRASHES | FAULT_SHUTS_DOWN | FAULT_PAUSES | FAULT_HANDS_OVER)
-           && !fault_does(result, fault, FAULT_ERASES);
+    const enum fault_effect passing
+        = FAULT_CRASHES | FAULT_SHUTS_DOWN | FAULT_PAUSES | FAULT_HANDS_OVER;
+    return fault_does(result, fault, passing) && !fault_does(result, fault, FAULT_ERASES)
+           && sim_add(fault_end(result, fault), time_scale_reach(s)) < at;
 }
 
 uint32_t fault_entry(const struct scenario *s, uint32_t spec)

@@ -18,8 +18,10 @@ uint32_t fault_behind(const struct history *h, const struct record *r);
 /* Whether this kind of fault has the effect. NO_FAULT has none. */
 bool fault_does(const struct run_result *result, uint32_t fault, enum fault_effect effect);
 
-/* Whether it leaves nothing behind but another leader, once its nodes are back. NO_FAULT: false. */
-bool fault_only_moves_leader(const struct run_result *result, uint32_t fault);
+/* Whether it is a crash, stop, pause or transfer that had been over for more than
+ * time_scale_reach() at this time. NO_FAULT: false. */
+bool fault_is_past(const struct scenario *s, const struct run_result *result, uint32_t fault,
+                   sim_ns at);
 
 /* Whether the node is among the fault's targets. */
 bool fault_hits(const struct run_result *result, uint32_t fault, node_id node);

@@ -74,7 +74,7 @@ static bool begin_cause(struct search *s, uint32_t traced)
     const struct blame *b = &s->into->blame;
     test_fault(s, traced);
     fputs(" Cause: ", s->out);
-    if (b->fault == traced || s->outage->number == 0)
+    if (b->fault == traced || b->outcome == BLAME_INDIRECT || s->outage->number == 0)
         return true;
     enum root_cause cause = cause_of_fault(&s->record->result, b->fault);
     const char *words = b->fault == NO_FAULT      ? "unknown"

@@ -1,5 +1,5 @@
 /* Which outages, storms and elections of a run are near the faults of an entry. Omitting a fault
- * also changes who leads later, so only what is near counts as its direct cost. */
+ * also changes who leads later, so what is not near may be an indirect effect. */
 #ifndef CONCLAVE_EXPLAIN_RANKING_NEARNESS_H
 #define CONCLAVE_EXPLAIN_RANKING_NEARNESS_H
 

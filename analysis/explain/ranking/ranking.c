@@ -262,19 +262,14 @@ static bool is_remote_from(const struct search *s, const struct ranked_entry *e,
     return s->ranking->whole.of[behind] > 0 && e->near.of[behind] == 0;
 }
 
-/* Whether its faults were long over before a rare problem, and can only have decided who leads.
- * Omitting them makes another random run, which may lack that problem by chance. */
-static bool is_past(const struct search *s, const struct ranked_entry *e, enum measure m)
+/* Omitting a fault also changes who leads later, and the random timing. Either can be a true cause,
+ * and one seed cannot tell, so such entries keep the blame, with a caveat. */
+static bool are_all_remote(const struct search *s, uint32_t entries, enum measure m)
 {
-    const struct run_result *r = &s->runs.record->result;
-    const enum measure behind = measure_behind(s, m);
-    if (!counts_incidents(behind) || !is_remote_from(s, e, m)
-        || !fault_only_moves_leader(r, e->first_fault))
-        return false;
-    if (behind == MEASURE_STORM_ROUNDS) /* a storm is one incident, however many rounds it has */
-        return r->storm_count == 1;
-    const int64_t whole = s->ranking->whole.of[behind];
-    return !is_significant(whole, whole - e->saved.of[behind]);
+    for (uint32_t i = 0; i < s->ranking->count; i++)
+        if ((entries >> i & 1) != 0 && !is_remote_from(s, &s->ranking->entries[i], m))
+            return false;
+    return entries != 0;
 }
 
 static struct attribution find_needed(const struct search *s, enum measure m)
@@ -286,10 +281,9 @@ static struct attribution find_needed(const struct search *s, enum measure m)
     for (uint32_t i = 0; i < r->count; i++) {
         const struct ranked_entry *e = &r->entries[i];
         removals[i] = (struct removal){
-            (double) r->whole.of[m], (double) (r->whole.of[m] - e->saved.of[m]),
-            .is_tested = !is_past(s, e, m),
-            .is_remote = is_timed ? entry_was_over(s->runs.record, e->spec, trigger)
-                                  : is_remote_from(s, e, m)};
+            (double) r->whole.of[m], (double) (r->whole.of[m] - e->saved.of[m]), .is_tested = true,
+            .is_remote
+            = is_timed ? entry_was_over(s->runs.record, e->spec, trigger) : e->is_remote};
     }
     struct attribution a = {.entries = needed_faults(removals, r->count)};
     for (uint32_t i = 0; i < r->count; i++) {
@@ -310,7 +304,7 @@ static struct attribution find_costliest(const struct search *s, enum measure m)
     struct attribution a = {ATTRIBUTION_SEVERAL, .left = s->control.of[m]};
     int64_t most = 0;
     for (uint32_t i = 0; i < r->count; i++)
-        if (r->entries[i].saved.of[m] > most && !is_past(s, &r->entries[i], m)) {
+        if (r->entries[i].saved.of[m] > most) {
             most = r->entries[i].saved.of[m];
             a = (struct attribution){is_most(most, r->whole.of[m]) ? ATTRIBUTION_ONE
                                                                    : ATTRIBUTION_SEVERAL,
@@ -346,18 +340,6 @@ static bool find_either(struct search *s, enum measure m, struct attribution *a)
     return true;
 }
 
-static bool are_all_remote(const struct search *s, enum measure m)
-{
-    const struct ranking *r = s->ranking;
-    bool has_past = false;
-    for (const struct ranked_entry *e = r->entries; e < r->entries + r->count; e++) {
-        if (!is_remote_from(s, e, m))
-            return false;
-        has_past |= is_past(s, e, m);
-    }
-    return has_past && r->untested == 0;
-}
-
 static struct attribution attribute(struct search *s, enum measure m)
 {
     const int64_t whole = s->ranking->whole.of[m];
@@ -369,8 +351,6 @@ static struct attribution attribute(struct search *s, enum measure m)
     if (a.entries != 0)
         return a;
     a = find_costliest(s, m);
-    if (a.kind != ATTRIBUTION_ONE && are_all_remote(s, m))
-        return (struct attribution){ATTRIBUTION_REMOTE, .left = s->control.of[m]};
     if (a.kind == ATTRIBUTION_ONE || find_either(s, m, &a) || s->has_control)
         return a;
     return (struct attribution){.kind = ATTRIBUTION_UNTESTED};
@@ -464,6 +444,8 @@ bool ranking_find(const struct run_record *record, const struct ranking_conditio
         ranking->of[m] = attribute(&s, m);
     check_order(&s);
     check_idle(&s);
+    for (unsigned m = 0; m < MEASURE_COUNT; m++)
+        ranking->of[m].are_remote = are_all_remote(&s, ranking->of[m].entries, m);
     free(entries);
     return counterfactuals_close(&s.runs, failure);
 }

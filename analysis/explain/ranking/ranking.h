@@ -52,7 +52,6 @@ enum attribution_kind {
     ATTRIBUTION_NO_FAULT, /* at least half remains without any fault */
     ATTRIBUTION_EARLIER,  /* the largest storm began before the faults that made it larger */
     ATTRIBUTION_CHANCE,   /* random loss; see ranking_check_chance() */
-    ATTRIBUTION_REMOTE,   /* only a fault that was long over changes it, which may be chance */
     ATTRIBUTION_IDLE,     /* the condition holds without faults, but so it does in any idle run */
     ATTRIBUTION_UNTESTED  /* the counterfactual runs reached their limit */
 };
@@ -66,13 +65,14 @@ struct attribution {
      * runs that omit one of them. If `entries` is 0, its value in the run without any fault. */
     int64_t left;
     bool are_apart; /* of ATTRIBUTION_TOGETHER: an entry has no fault near one of the first entry */
+    bool are_remote;                          /* none of the entries has a fault near the problem */
     struct contributor_findings contributors; /* only after ranking_find_contributors() */
 };
 
 static inline bool attribution_needs_no_fault(const struct attribution *a)
 {
     return a->kind == ATTRIBUTION_NO_FAULT || a->kind == ATTRIBUTION_EARLIER
-           || a->kind == ATTRIBUTION_IDLE || a->kind == ATTRIBUTION_REMOTE;
+           || a->kind == ATTRIBUTION_IDLE;
 }
 
 /* Runs with the following seeds, and without any fault. One seed cannot show that a scenario needs

@@ -157,6 +157,10 @@ static void put_remarks(const struct writer *t, const struct attribution *a)
         wording_put(t->out, &s->wording,
                     " No outage followed soon, so the effect may be indirect: another leader, or "
                     "other random timing.");
+    else if (a->are_remote)
+        wording_put(t->out, &s->wording,
+                    " The problem did not follow soon, so the effect may be indirect: another "
+                    "leader, or other random timing.");
 }
 
 /* ---- Causes ---------------------------------------------------------------------------------- */
@@ -222,10 +226,6 @@ static void put_cause_without_fault(const struct writer *t, const struct attribu
               t->out);
         return;
     }
-    if (a->kind == ATTRIBUTION_REMOTE) {
-        fputs("unknown. The faults were long over, and no setting was confirmed.\n", t->out);
-        return;
-    }
     contributors_print_names(t->out, t->record->scenario, &a->contributors);
     fputs(a->kind == ATTRIBUTION_EARLIER ? " The storm also begins without any fault.\n" : "\n",
           t->out);
@@ -248,7 +248,6 @@ static void put_cause(const struct writer *t, const struct attribution *a, unsig
         return;
     case ATTRIBUTION_NO_FAULT:
     case ATTRIBUTION_EARLIER:
-    case ATTRIBUTION_REMOTE:
     case ATTRIBUTION_IDLE:
         put_cause_without_fault(t, a);
         return;
@@ -315,37 +314,47 @@ static void put_label(const struct writer *t, unsigned measures)
 
 /* ---- The other entries ----------------------------------------------------------------------- */
 
-/* Omitting any fault changes who leads later, and so the outages and elections of a later storm.
- * So an entry adds no more than lies near its faults. */
-static int64_t added_by(const struct ranked_entry *e, enum measure m)
+/* Random timeouts alone change the downtime of a run by a small share. */
+static bool is_much_downtime(const struct writer *t, sim_ns downtime)
 {
-    return e->saved.of[m] < e->near.of[m] ? e->saved.of[m] : e->near.of[m];
+    return downtime > time_scale_timeout(t->record->scenario)
+           || downtime > t->ranking->whole.of[MEASURE_DOWNTIME] / 20;
 }
 
-/* Random timeouts alone change the downtime of a run by a small share. */
-static bool adds_downtime(const struct writer *t, const struct ranked_entry *e)
+/* Omitting any fault changes who leads later, and so the count of elections in a later storm. */
+static bool adds_elections(const struct ranked_entry *e)
 {
-    const int64_t added = added_by(e, MEASURE_DOWNTIME);
-    return added > time_scale_timeout(t->record->scenario)
-           || added > t->ranking->whole.of[MEASURE_DOWNTIME] / 20;
+    return e->saved.of[MEASURE_ELECTIONS] > 0 && e->near.of[MEASURE_ELECTIONS] > 0;
+}
+
+/* The downtime far from a fault can be its true cost, or chance. So the text has both parts. */
+static void put_caveat(const struct writer *t, const struct ranked_entry *e)
+{
+    const sim_ns saved = e->saved.of[MEASURE_DOWNTIME], near = e->near.of[MEASURE_DOWNTIME];
+    /* Omitting any fault changes the random timing of the outages that need no fault. */
+    if (!e->is_remote && saved > 0 && attribution_needs_no_fault(&t->ranking->of[MEASURE_DOWNTIME]))
+        fputs(" with this seed; some or all of that can be random variation", t->out);
+    else if (e->is_remote)
+        fputs(", perhaps only indirectly", t->out);
+    else if (near < saved / 2 && is_much_downtime(t, saved - near))
+        fprintf(t->out,
+                ". The outages near it take only %s; the rest is indirect, or random variation",
+                phrase_time(near).text);
 }
 
 static void put_other(const struct writer *t, const struct ranked_entry *e)
 {
-    const int64_t downtime = added_by(e, MEASURE_DOWNTIME);
-    const int64_t elections = added_by(e, MEASURE_ELECTIONS);
+    const int64_t *saved = e->saved.of;
     fputs("Also: ", t->out);
     put_entry(t, e);
     fputs(", which adds ", t->out);
-    if (downtime > 0)
-        fprintf(t->out, "%s %s%s", phrase_time(downtime).text,
+    if (saved[MEASURE_DOWNTIME] > 0)
+        fprintf(t->out, "%s %s%s", phrase_time(saved[MEASURE_DOWNTIME]).text,
                 scenario_has_load(t->record->scenario) ? "without service" : "of " LABEL_DOWNTIME,
-                elections > 0 ? " and " : "");
-    if (elections > 0)
-        fputs(phrase_counted((uint64_t) elections, "election").text, t->out);
-    /* Omitting any fault changes the random timing of the outages that need no fault. */
-    if (downtime > 0 && attribution_needs_no_fault(&t->ranking->of[MEASURE_DOWNTIME]))
-        fputs(" with this seed; some or all of that can be random variation", t->out);
+                adds_elections(e) ? " and " : "");
+    if (adds_elections(e))
+        fputs(phrase_counted((uint64_t) saved[MEASURE_ELECTIONS], "election").text, t->out);
+    put_caveat(t, e);
     fputs(".\n", t->out);
 }
 
@@ -355,7 +364,8 @@ static void put_others(const struct writer *t, uint32_t named)
     uint32_t shown = 0, rest = 0;
     for (uint32_t i = 0; i < r->count; i++) {
         const struct ranked_entry *e = &r->entries[i];
-        const bool has_cost = adds_downtime(t, e) || added_by(e, MEASURE_ELECTIONS) > 0;
+        const bool has_cost
+            = is_much_downtime(t, e->saved.of[MEASURE_DOWNTIME]) || adds_elections(e);
         if (has(named, i) || !has_cost)
             continue;
         if (shown++ < (t->is_brief ? 1 : OTHERS_MAX))
@@ -499,7 +509,7 @@ void ranking_json(struct json *j, const struct run_record *record, const struct 
            [ATTRIBUTION_EITHER] = "either",     [ATTRIBUTION_SEVERAL] = "several",
            [ATTRIBUTION_NO_FAULT] = "no_fault", [ATTRIBUTION_UNTESTED] = "untested",
            [ATTRIBUTION_CHANCE] = "chance",     [ATTRIBUTION_EARLIER] = "earlier",
-           [ATTRIBUTION_IDLE] = "idle",         [ATTRIBUTION_REMOTE] = "remote"};
+           [ATTRIBUTION_IDLE] = "idle"};
     json_begin(j, "causes", '[');
     for (uint32_t i = 0; i < ranking->count; i++)
         put_entry_json(j, record, &ranking->entries[i]);

@@ -17,7 +17,8 @@ scenario 'duration: 2m' 'algorithm: raft' 'phases: fixed' 'cluster: {nodes: 5, r
     '    - {between: [us, ap], latency: "lognormal(100ms, 0.2)"}' \
     'faults: [{at: 60s..70s, crash: leader, for: 30s}]' 'expect: [spurious_elections == 0]'
 ask --json # the node is back long before the first spurious election
-is 'attributions[0].kind' remote
+is 'attributions[0].kind' one
+holds "j ->> '\$.problem_seeds_without_faults' > j ->> '\$.seeds_without_faults' / 2"
 has contributors settings latency
 for_good=(--set 'faults=[{at: 60s..70s, crash: leader}]')
 ask --json "${for_good[@]}"

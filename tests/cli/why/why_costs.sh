@@ -136,7 +136,7 @@ if installed script; then
     inside terminal omits $'\033\\[[0-9;]*m'
 fi
 
-# ---- A fault long before a storm changes who leads in it, but adds none of its elections or outages ---
+# ---- A fault long before a storm changes who leads in it, so most of its cost may be chance ------------
 scenario 5 4m 'algorithm: raft' 'raft: {election_timeout: 300ms..400ms, heartbeat_interval: 100ms}' \
     'network: {latency: 10ms..30ms, loss: 0.5%}' \
     'faults: [{at: 90s, for: 45s, loss: 60%}, {every: 40s, for: 200ms, pause: leader}, {at: 30s, for: 10s, crash: n2}]'
@@ -145,19 +145,24 @@ ask why s.yaml --no-advice --json --seed 12
 holds "$crash ->> 'downtime_ns' > 2e9 AND $crash ->> 'near_downtime_ns' < 1e9"
 ask why s.yaml --no-advice --json --seed 6
 holds "$crash ->> 'elections' > 0"
-for seed in 1 6 12; do
+ask why s.yaml --no-advice --seed 6
+omits 'Also: n2 crashes'
+for seed in 1 12; do
     ask why s.yaml --no-advice --seed $seed
-    omits 'Also: n2 crashes'
+    matches 'Also: n2 crashes.* of downtime\. .*only [0-9]+ ms.* random variation'
 done
 
-# ---- A crash of minutes before is not the cause of a false failover -----------------------------------
+# ---- A crash of minutes before a false failover is named only with a caveat ---------------------------
 scenario 3 10m 'system: etcd' 'faults: [{at: 30s, for: 10s, crash: leader}, {every: 2m, for: 2500ms, pause: random}]'
 ask why s.yaml --no-advice --json
-holds "(SELECT j ->> ('\$.causes[' || (value ->> '\$.causes[0]') || '].kind') = 'pause' AND value ->> 'kind' = 'one'
-        FROM json_each(j, '\$.attributions') WHERE value ->> 'of' = 'false_failovers')"
+attributes false_failovers together '[0,1]'
+ask why s.yaml --no-advice
+matches 'far apart' 'because the leader was paused'
 scenario 3 5m 'algorithm: raft' 'network: {latency: 1ms..85ms}' 'faults: [{at: 30s, for: 10s, crash: leader}]' 'expect: [false_failovers == 0]'
 ask why s.yaml --no-advice --json --seed 13
-attributes false_failovers remote '[]'
 is 'contributors[0].settings[0].key' network.latency
+ask why s.yaml --no-advice --seed 13
+matches '^Cause +the network.s latency' 'With this seed: n. crashes.* may be indirect'
 ask why s.yaml --election 3 --json --seed 13
-holds "j ->> '\$.cause' <> 'crash' AND j ->> '\$.fault' IS NULL"
+is cause delay
+is experiment indirect
