@@ -284,7 +284,7 @@ static void put_cause(const struct writer *t, const struct attribution *a, unsig
     const struct storm_row *storm
         = ranking_earlier_storm(t->ranking, &t->record->result, a->entries);
     if (has(measures, MEASURE_STORM_ROUNDS) && storm != NULL)
-        fprintf(t->out, ". The storm's first round, at %s, came earlier and has another cause",
+        fprintf(t->out, ". The storm's first round, at %s, came before the fault",
                 phrase_instant(storm->begin).text);
     fputs(".\n", t->out);
 }
