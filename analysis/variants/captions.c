@@ -9,6 +9,7 @@
 #include "scenarios/language/expression/objective.h"
 #include "scenarios/language/systems/system.h"
 #include "sim/algorithm.h"
+#include "sim/observe/metric_aliases.h"
 #include "sim/observe/metric_traits.h"
 
 #define TITLE_BYTES 23u /* a longer title of an algorithm is a description */
@@ -41,25 +42,16 @@ static const struct {
     {STATISTIC_P99, "", ", 99th percentile"},
 };
 
-/* An algorithm with a slow start would seem to fail over slowly. */
-static struct phrase label_with_start(const struct metric_info *metric)
-{
-    const bool has_start = strcmp(metric->name, "availability") == 0
-                           || strcmp(metric->name, "client_availability") == 0;
-    return phrase_format("%s%s", label_of_metric(metric).text,
-                         has_start ? " including the start" : "");
-}
-
 struct phrase caption_column(const struct metric_info *metric)
 {
-    const bool has_rate = strcmp(metric->name, "false_failovers") == 0;
-    return phrase_format("%s%s", label_with_start(metric).text, has_rate ? " per run" : "");
+    return phrase_format("%s%s", label_of_metric(metric).text, metric_qualifier(metric));
 }
 
 struct phrase caption_metric(const struct metric_info *metric)
 {
-    struct phrase words
-        = phrase_format("%s%s", label_with_start(metric).text, is_amount(metric) ? " per run" : "");
+    struct phrase words = is_amount(metric)
+                              ? phrase_format("%s per run", label_of_metric(metric).text)
+                              : caption_column(metric);
     for (size_t i = 0; i < sizeof statistics / sizeof *statistics; i++)
         if (metric_has_statistic(metric, statistics[i].statistic))
             words = phrase_format("%s%s%s", statistics[i].before, label_of_family(metric).text,

@@ -36,6 +36,17 @@ static const struct {
     {"double_grant_time", "time with two lock holders"},
 };
 
+static const struct {
+    enum metric metric;
+    const char *words;
+} qualifiers[] = {
+    /* An algorithm with a slow start would seem to fail over slowly. */
+    {METRIC_AVAILABILITY, " including the start"},
+    {METRIC_CLIENT_AVAILABILITY, " including the start"},
+    /* Tables also have their estimated rate. */
+    {METRIC_FALSE_FAILOVERS, " per run"},
+};
+
 const char *metric_typed_name(uint32_t n)
 {
     if (n < METRIC_COUNT)
@@ -85,6 +96,14 @@ struct metric_label metric_label_of(const struct metric_info *metric)
         metric_has_statistic(metric, STATISTIC_MAX) ? "longest" : statistic, family};
 }
 
+const char *metric_qualifier(const struct metric_info *metric)
+{
+    for (size_t i = 0; i < sizeof qualifiers / sizeof *qualifiers; i++)
+        if (names_equal(metric_infos[qualifiers[i].metric].name, metric->name))
+            return qualifiers[i].words;
+    return "";
+}
+
 static bool is_gap(char c)
 {
     return c == ' ' || c == '_' || c == '.';
@@ -118,6 +137,9 @@ static size_t label_length(const struct metric_info *metric, const char *text, s
     if (label.second != NULL
         && !(take_words(text, length, &at, " ") && take_words(text, length, &at, label.second)))
         return 0;
+    size_t qualified = at;
+    if (take_words(text, length, &qualified, metric_qualifier(metric)))
+        at = qualified;
     return at < length && is_in_name(text[at]) ? 0 : at;
 }
 

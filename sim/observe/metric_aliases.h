@@ -14,6 +14,9 @@ struct metric_label {
     const char *first, *second;
 };
 struct metric_label metric_label_of(const struct metric_info *metric);
+/* What follows the label in the heading of a comparison, with its leading space; or "". A name may
+ * have it, too. */
+const char *metric_qualifier(const struct metric_info *metric);
 /* The words without the statistic: "outage" for downtime.p99. */
 const char *metric_family_label(const struct metric_info *metric);
 

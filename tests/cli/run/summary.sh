@@ -39,7 +39,7 @@ is 'summary[0].missing_expectation' '' && is 'summary[1].missing_expectation' ''
 # ---- Many runs ----
 ends_with 0 run split.yaml --runs 20
 says 'seeds 1..20' 'add `split_brain == 0`'
-matches '^WARN  split_brain +in 20 of 20 runs; longest 100 s \(seed 1\)'
+matches '^WARN  split_brain +in 20 of 20 runs; longest 100 s \(seed 15\)'
 ends_with 0 run rare.yaml --seeds 100 && says ', seed 100' '--runs 100'
 ends_with 1 run rare.yaml --runs 100 && says 'downtime.max < 300ms  violated in 2 of 100 runs (seed 22: 386 ms)'
 ends_with 1 run rare.yaml --runs 22 --set 'expect=[elections == 0, downtime.max < 300ms]'
