@@ -18,10 +18,10 @@ bool gnuplot_draw(const char *program, size_t size, enum canvas_medium medium, F
 struct gnuplot;
 struct gnuplot *gnuplot_create(void);
 /* Like gnuplot_draw() with MEDIUM_SVG. No program sees the settings of an earlier one. */
-bool gnuplot_draw_svg(struct gnuplot *gnuplot, const char *program, FILE *picture,
+bool gnuplot_draw_svg(struct gnuplot *x, const char *program, FILE *picture,
                       struct failure *failure);
 /* Ends the process. False: *failure says why. gnuplot can report the error of a program only now,
  * so discard all its pictures then. */
-[[nodiscard]] bool gnuplot_destroy(struct gnuplot *gnuplot, struct failure *failure);
+[[nodiscard]] bool gnuplot_destroy(struct gnuplot *x, struct failure *failure);
 
 #endif

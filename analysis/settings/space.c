@@ -10,9 +10,10 @@
 
 /* ---- Dimensions ------------------------------------------------------------------------------ */
 
-bool tune_range_is_narrow(const struct tune_setting *t)
+bool tune_range_is_narrow(const struct tune_setting *setting)
 {
-    return t->kind == TUNE_RANGE && t->present.max - t->present.min < t->present.min / 2;
+    return setting->kind == TUNE_RANGE
+           && setting->present.max - setting->present.min < setting->present.min / 2;
 }
 
 const struct tune_setting *tune_setting_of(const struct tune_space *space, const char *key)

@@ -133,7 +133,7 @@ const char *marks_signs(struct arena *arena, const struct verdict *v, uint32_t g
 static const char *list_marks(struct arena *arena, const struct verdict *v, char sign,
                               const bool *among, bool as_nouns)
 {
-    const char *nouns[FAILURE_MARK_COUNT];
+    const char *nouns[FAILURE_MARK_COUNT] = {};
     unsigned count = 0;
     bool all_have_all = true;
     for (enum failure_mark mark = 0; mark < FAILURE_MARK_COUNT; mark++) {

@@ -307,7 +307,7 @@ static const char *name_unestimated(const struct board_reading *r)
     const struct plot_runs *runs = r->plan->runs;
     struct arena *arena = &r->chart->arena;
     bool *is_named = arena_array(arena, b->series_count, sizeof *is_named);
-    const char *names[NAMES_MAX];
+    const char *names[NAMES_MAX] = {};
     unsigned count = 0;
     for (unsigned at = 0; at < board_cell_count(b); at++) {
         const struct plot_run *run = r->caveats[at].run;

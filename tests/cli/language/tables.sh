@@ -74,7 +74,7 @@ for run in 1 2; do ends_with 0 replay gc.db "$run"; done
 { echo seq,time_ms,fsync_ms; for i in {1..30}; do echo "$i,$((100 * i + i % 7)),$((i % 3 + 1))"; done; } >clock.csv
 pauses clock.csv && ends_with 0 check gc.yaml --json && is 'samples[0].column' fsync_ms
 printf '%s\n' 'duration_ms,"pause, total (ms)"' 900,100 >comma.csv
-echo "$head"'disk: {sync: '\''empirical(comma.csv, column="pause, total (ms)")'\'} >comma.yaml
+printf '%sdisk: {sync: %s}\n' "$head" "'empirical(comma.csv, column=\"pause, total (ms)\")'" >comma.yaml
 ends_with 0 check comma.yaml --json && is 'samples[0].max' 0.1
 
 # ---- A command sees one version of a file ----
