@@ -31,6 +31,18 @@ static const char *next_comma(struct slice text)
     return NULL;
 }
 
+static bool refuse_word(struct reader *r, const struct yaml *at, struct slice word,
+                        const struct sample_words *words)
+{
+    const char *hint = words->column != NULL
+                           ? "put a name with a comma in quotes, as in `column=\"a, b\"`"
+                           : "write for example `empirical(FILE, ms, rtt)`, or `column=NAME` for a "
+                             "column";
+    complain(r, at, hint, "`%.*s` is neither a unit nor `rtt`",
+             (int) (word.length < 80 ? word.length : 80), word.text);
+    return false;
+}
+
 /* Reads `FILE`, and then the unit of its numbers, `rtt` and `column=NAME` in any order. */
 static bool read_empirical(struct reader *r, const struct yaml *at, struct slice inside,
                            struct distribution *into, struct measured_times *measured)
@@ -56,16 +68,15 @@ static bool read_empirical(struct reader *r, const struct yaml *at, struct slice
             words.round_trips = true;
         } else if (unit != NULL && bytes == word.length) {
             words.unit = unit;
+        } else if (slice_begins(column, "\"")) {
+            complain(r, at, "add the closing `\"`", "the name after `column=` has an open quote");
+            return false;
         } else if (column.length > 0) {
             words.column = arena_text(r->arena, column.text, column.length);
             if (words.column == NULL)
                 return false;
         } else {
-            complain(r, at,
-                     "write for example `empirical(FILE, ms, rtt)`, or `column=NAME` for a column",
-                     "`%.*s` is neither a unit nor `rtt`", (int) (length < 80 ? length : 80),
-                     word.text);
-            return false;
+            return refuse_word(r, at, word, &words);
         }
     }
     const struct measured_times *times = read_sample_file(r, at, path, &words);

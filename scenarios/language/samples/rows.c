@@ -208,7 +208,9 @@ static bool can_be_one_name(const struct text_table *t)
     if (t->separator != ',' || names_counter(column_name(t, 0)))
         return t->separator == ' ';
     const bool ends_with_unit = t->column_count == 2 && unit_called(column_name(t, 1)) != NULL;
-    return has(t->heading.text, ", ") || (ends_with_unit && !names_clock(column_name(t, 0)));
+    /* A heading with quotes comes from a program that quotes each comma inside a name. */
+    const bool is_prose = has(t->heading.text, ", ") && !has(t->heading.text, "\"");
+    return is_prose || (ends_with_unit && !names_clock(column_name(t, 0)));
 }
 
 /* Only such a heading makes `1,20` one number: `ms`, `Latency (ms)` or `Latency, ms`. */

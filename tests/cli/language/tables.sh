@@ -76,6 +76,10 @@ pauses clock.csv && ends_with 0 check gc.yaml --json && is 'samples[0].column' f
 printf '%s\n' 'duration_ms,"pause, total (ms)"' 900,100 >comma.csv
 printf '%sdisk: {sync: %s}\n' "$head" "'empirical(comma.csv, column=\"pause, total (ms)\")'" >comma.yaml
 ends_with 0 check comma.yaml --json && is 'samples[0].max' 0.1
+printf 'duration_ms,"a, b (ms)"\n9,1\n12,4\n' >both.csv
+pauses both.csv && refuses '`duration_ms` and `a, b (ms)`' check gc.yaml
+ends_with 2 check gc.yaml --set 'disk.sync=empirical(both.csv, column=a, b (ms))' && says 'column="a, b"'
+refuses 'open quote' check gc.yaml --set 'disk.sync=empirical(both.csv, column="a, b (ms))'
 
 # ---- A command sees one version of a file ----
 printf '%snetwork: {latency: empirical(growing.txt)}\n' "$head" >growing.yaml
