@@ -34,6 +34,7 @@ answers untested "${ahead[@]}" --set 'chaos={faults: 1, kinds: [loss], for: 10ms
 answers algorithm=lease "${ahead[@]}" --set network.loss=0.2% --set failure_timeout=2s --set network.transport=tcp
 answers algorithm=raft "${ahead[@]}" --set network.loss=2% --set network.transport=tcp # the lease has far more false failovers
 answers algorithm=lease "${ahead[@]}" --set network.loss=0.1% --set failure_timeout=2s # at 1 s, its rate is near the limit
+answers algorithm=lease "${ahead[@]}" --set network.loss=0.1% --set phases=fixed_writes
 
 # ---- A variant that tolerates no failure is out, if the runs have a failure ----
 answers stays_down --set cluster.nodes=2 --vary raft.pre_vote=true,false

@@ -95,6 +95,8 @@ ends_with 0 why quorum-count --variant 'count 2' --json
 holds "j -> '\$.cures[0].settings' LIKE '%raft.quorum%' AND j -> '\$.cures[0].settings' NOT LIKE '%guard%'"
 ends_with 0 why quorum-count --variant 'count 2' --set raft.pre_vote=true --json # pre-vote halves its downtime
 fix_is raft.quorum=majority
+ends_with 0 why quorum-count --variant 'count 2' --set phases=fixed --json
+fix_is raft.quorum=majority
 ends_with 1 review quorum-count --variant 'count 2'
 matches '^Option +then .*workload.guard=quorum'
 

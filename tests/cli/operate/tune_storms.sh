@@ -39,6 +39,8 @@ ends_with 0 tune s.yaml --set raft.election_timeout=1s..2s --json
 is ruling keep
 ends_with 0 why s.yaml --set 'network.latency=lognormal(130ms, 0.4)' --json
 is 'changes[0].set' '["raft.election_timeout=500ms..1s"]' # 400 ms still has storms at 1.5 times the latency
+ends_with 0 why s.yaml --set phases=fixed --json
+is 'changes[0].set' '["raft.election_timeout=500ms..1s"]'
 
 # The latency lasts, so the lease must also pass beyond the end of the run, also beside a fault that occurs once.
 echo '{algorithm: lease, cluster: {nodes: 3}, duration: 2m, network: {latency: "lognormal(300ms, 1.5)"},

@@ -61,10 +61,12 @@ fails_with raft.election_timeout=1s..2s
 fails_with raft.pre_vote=true
 
 # ---- A condition on a share of the time keeps the duration, and still gets its crash ----
-tests 'availability < 90%' 'algorithm: raft' 'raft: {election_timeout: 150ms..160ms}' 'cluster: {nodes: 5}' 'duration: 2m' \
-    'faults: [{at: 20s, for: 95s, latency: 100ms..250ms}]'
-inside t.yaml says 'duration: 2m'
-fails_with raft.pre_vote=true
+for case in '90% drawn' '95% fixed'; do
+    tests "availability < ${case% *}" 'algorithm: raft' 'raft: {election_timeout: 150ms..160ms}' 'cluster: {nodes: 5}' \
+        'duration: 2m' "phases: ${case#* }" 'faults: [{at: 20s, for: 95s, latency: 100ms..250ms}]'
+    inside t.yaml says 'duration: 2m'
+    fails_with raft.pre_vote=true
+done
 
 # ---- A crash would fail this condition with any fix ----
 tests 'elections > 0' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 15s' 'faults: [{at: 12s, for: 600ms, pause: leader}]'
