@@ -13,7 +13,7 @@ function(conclave_objects name)
   if(CONCLAVE_QUICK) # these folders decide and write sentences; the others work on every event, row or line of a log
     set(rarely_run ${ARGN})
     list(FILTER rarely_run INCLUDE REGEX
-      "/analysis/(adviser|cli|compare|explain|playground|plot|reference|report|search|settings|variants|verdict|operate/(advice|cli|import|review|survive|tune))/")
+      "/analysis/(adviser|checks|cli|compare|explain|playground|plot|reference|report|search|settings|variants|operate/(advice|cli|import|review|survive|tune))/")
     list(FILTER rarely_run EXCLUDE REGEX "/explain/history/history\\.c$") # it sees every record
     set_property(SOURCE ${rarely_run} APPEND PROPERTY COMPILE_OPTIONS $<$<CONFIG:Release>:-O0>)
   endif()

@@ -3,7 +3,7 @@
 #define CONCLAVE_ADVISER_GOALS_H
 
 #include "analysis/base/phrase.h"
-#include "analysis/verdict/objective_runs.h"
+#include "analysis/checks/objective_runs.h"
 #include "sim/observe/metric_traits.h"
 
 enum user_goal_kind {

@@ -5,7 +5,7 @@
 
 #include "analysis/adviser/words.h"
 #include "analysis/base/json.h"
-#include "analysis/verdict/checks.h"
+#include "analysis/checks/checks.h"
 
 /* Writes KEY=VALUE for each change into the open list. */
 void changes_write_set(struct json *j, struct advice_table *table,

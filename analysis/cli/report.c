@@ -2,11 +2,11 @@
 #include <stdlib.h>
 
 #include "analysis/base/output.h"
+#include "analysis/checks/stored_warnings.h"
+#include "analysis/checks/test_cases.h"
 #include "analysis/cli/requests.h"
 #include "analysis/playground/web_page.h"
 #include "analysis/report/report.h"
-#include "analysis/verdict/stored_warnings.h"
-#include "analysis/verdict/test_cases.h"
 
 static const struct cli_option option_playground
     = {"--playground", VALUE_FLAG, FILE_NONE, NULL,

@@ -4,10 +4,10 @@
 #define CONCLAVE_PLOT_POINTS_H
 
 #include "analysis/base/failure.h"
+#include "analysis/checks/objectives.h"
 #include "analysis/plot/axis.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/runs.h"
-#include "analysis/verdict/objectives.h"
 
 /* Finds the metric with this name. `name` NULL: `lost_time`, or `availability` if a run is too old
  * to have it. Both get worse with every outage, while the mean outage falls in a storm of short

@@ -6,10 +6,10 @@
 #include <stdint.h>
 
 #include "analysis/base/phrase.h"
+#include "analysis/checks/objectives.h"
 #include "analysis/problems/untested.h"
 #include "analysis/store/query.h"
 #include "analysis/variants/factors.h"
-#include "analysis/verdict/objectives.h"
 #include "scenarios/language/text/arena.h"
 
 struct verdict;

@@ -8,9 +8,9 @@
 #ifndef CONCLAVE_RUN_FAILED_GOAL_H
 #define CONCLAVE_RUN_FAILED_GOAL_H
 
+#include "analysis/checks/checks.h"
+#include "analysis/checks/objectives.h"
 #include "analysis/runner/pool.h"
-#include "analysis/verdict/checks.h"
-#include "analysis/verdict/objectives.h"
 
 #define FAILED_GOALS_EXPLAINED 8u /* of one file or sweep; more get no cause */
 

@@ -1,7 +1,7 @@
 #include "analysis/run/series.h"
 
+#include "analysis/checks/test_cases.h"
 #include "analysis/runner/sequence.h"
-#include "analysis/verdict/test_cases.h"
 #include "scenarios/language/read/objectives.h"
 
 void series_open(struct series *s)

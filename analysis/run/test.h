@@ -3,8 +3,8 @@
 #ifndef CONCLAVE_RUN_TEST_H
 #define CONCLAVE_RUN_TEST_H
 
+#include "analysis/checks/checks.h"
 #include "analysis/runner/batch.h"
-#include "analysis/verdict/checks.h"
 
 /* Only the scenario is needed. Everything is borrowed. */
 struct test_request {

@@ -2,12 +2,12 @@
 #ifndef CONCLAVE_COMPARE_ANSWER_VERDICT_H
 #define CONCLAVE_COMPARE_ANSWER_VERDICT_H
 
+#include "analysis/checks/checks.h"
 #include "analysis/compare/answer/headlines.h"
 #include "analysis/compare/winner/choice.h"
 #include "analysis/compare/winner/defect.h"
 #include "analysis/variants/curves.h"
 #include "analysis/variants/early_ends.h"
-#include "analysis/verdict/checks.h"
 #include "scenarios/language/text/arena.h"
 
 #define DETAILS_MAX 20u

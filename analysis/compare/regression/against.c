@@ -2,9 +2,9 @@
 
 #include "analysis/base/check_list.h"
 #include "analysis/base/text.h"
+#include "analysis/checks/stored_warnings.h"
+#include "analysis/checks/test_cases.h"
 #include "analysis/store/sweep_plan.h"
-#include "analysis/verdict/stored_warnings.h"
-#include "analysis/verdict/test_cases.h"
 
 /* The runs that are missing on either side could show a regression. test_cases_add_groups() has
  * already added the case for the new side. */

@@ -5,12 +5,12 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/checks/objectives.h"
 #include "analysis/compare/winner/defect.h"
 #include "analysis/runner/version_changes.h"
 #include "analysis/store/stored_overlap.h"
 #include "analysis/variants/gaps.h"
 #include "analysis/variants/table.h"
-#include "analysis/verdict/objectives.h"
 #include "sim/observe/metric_traits.h"
 
 #define CLIENTS "client_availability"

@@ -7,8 +7,8 @@
 #include "analysis/base/junit.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text_list.h"
+#include "analysis/checks/checks.h"
 #include "analysis/rate/rule.h"
-#include "analysis/verdict/checks.h"
 #include "scenarios/language/text/arena.h"
 #include "sim/metrics.h"
 

@@ -11,10 +11,10 @@
 #include "analysis/base/markdown.h"
 #include "analysis/base/output.h"
 #include "analysis/base/text.h"
+#include "analysis/checks/test_cases.h"
 #include "analysis/run/suite_files.h"
 #include "analysis/runner/warnings.h"
 #include "analysis/variants/table.h"
-#include "analysis/verdict/test_cases.h"
 #include "sim/observe/metric_traits.h"
 
 static const struct {

@@ -8,13 +8,13 @@
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
+#include "analysis/checks/checks.h"
 #include "analysis/problems/problem_checks.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/runner/warnings.h"
 #include "analysis/search/shrink/findings.h"
 #include "analysis/search/shrink/job.h"
-#include "analysis/verdict/checks.h"
 
 /* A violation is a bug in any run, and a failed step ends the run before its metrics do. */
 static bool is_test_for_condition(const struct shrink_job *j)

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_SEARCH_SHRINK_OWN_LIMITS_H
 #define CONCLAVE_SEARCH_SHRINK_OWN_LIMITS_H
 
-#include "analysis/verdict/checks.h"
+#include "analysis/checks/checks.h"
 
 enum own_limit_kind { OWN_ALWAYS, OWN_SOMETIMES, OWN_OBJECTIVE };
 

@@ -32,7 +32,7 @@ layers=(
     'rate'
     'settings'
     'variants'
-    'verdict'
+    'checks'
     'compare'
     'adviser'
     'explain'
@@ -150,7 +150,7 @@ report "an include names its path from the top folder" < <(includes '[^>"]*\.\./
 # Of the exceptions, two read further runs of a variant whose text counts, and one repeats its run.
 report "a stored text may have another meaning today; use stored_text_rebuild()" < <(
     grep -rn --include='*.c' 'stored_scenario_rebuild(' analysis \
-        | grep -vE '^analysis/(store/|runner/(stored_text|load_stored)\.c|plot/fairness\.c|verdict/objective_runs\.c)' \
+        | grep -vE '^analysis/(store/|runner/(stored_text|load_stored)\.c|plot/fairness\.c|checks/objective_runs\.c)' \
         | cut -d: -f1,2 || true)
 
 # Only the kinds in sim/faults may ask for a kind of fault by its name. Other code asks for its

@@ -1,10 +1,10 @@
 /* A verdict as JUnit's test cases, for every command. */
-#ifndef CONCLAVE_VERDICT_TEST_CASES_H
-#define CONCLAVE_VERDICT_TEST_CASES_H
+#ifndef CONCLAVE_CHECKS_TEST_CASES_H
+#define CONCLAVE_CHECKS_TEST_CASES_H
 
 #include "analysis/base/junit.h"
 #include "analysis/base/status.h"
-#include "analysis/verdict/checks.h"
+#include "analysis/checks/checks.h"
 
 struct case_texts { /* all are borrowed, and all but the first can be NULL */
     const char *classname;

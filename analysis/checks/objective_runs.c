@@ -1,4 +1,4 @@
-#include "analysis/verdict/objective_runs.h"
+#include "analysis/checks/objective_runs.h"
 
 #include <math.h>
 #include <stdlib.h>

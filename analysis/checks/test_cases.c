@@ -1,4 +1,4 @@
-#include "analysis/verdict/test_cases.h"
+#include "analysis/checks/test_cases.h"
 
 #include <inttypes.h>
 

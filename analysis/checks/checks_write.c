@@ -1,8 +1,8 @@
 /* The verdict on an expectation or a step, as text and as JSON. */
 #include <inttypes.h>
 
+#include "analysis/checks/checks.h"
 #include "analysis/problems/demands.h"
-#include "analysis/verdict/checks.h"
 
 static bool is_open(const struct checked_goal *goal)
 {

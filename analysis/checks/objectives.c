@@ -1,13 +1,13 @@
 /* The rules that turn the runs of a variant into verdicts. */
-#include "analysis/verdict/objectives.h"
+#include "analysis/checks/objectives.h"
 
 #include <math.h>
 #include <stdlib.h>
 
 #include "analysis/base/memory.h"
+#include "analysis/checks/objective_runs.h"
 #include "analysis/problems/untested.h"
 #include "analysis/rate/words.h"
-#include "analysis/verdict/objective_runs.h"
 #include "scenarios/language/advice/unmeasured.h"
 #include "sim/observe/metric_traits.h"
 

@@ -1,6 +1,6 @@
 /* --strict for the commands that judge a database. */
-#ifndef CONCLAVE_VERDICT_STORED_WARNINGS_H
-#define CONCLAVE_VERDICT_STORED_WARNINGS_H
+#ifndef CONCLAVE_CHECKS_STORED_WARNINGS_H
+#define CONCLAVE_CHECKS_STORED_WARNINGS_H
 
 #include "analysis/base/junit.h"
 #include "analysis/runner/load.h"

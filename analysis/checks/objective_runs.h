@@ -6,12 +6,12 @@
  *     const struct objective_verdicts verdicts = objectives_judge(arena, &runs);
  *     objective_runs_free(&runs);
  */
-#ifndef CONCLAVE_VERDICT_OBJECTIVE_RUNS_H
-#define CONCLAVE_VERDICT_OBJECTIVE_RUNS_H
+#ifndef CONCLAVE_CHECKS_OBJECTIVE_RUNS_H
+#define CONCLAVE_CHECKS_OBJECTIVE_RUNS_H
 
+#include "analysis/checks/objectives.h"
 #include "analysis/rate/rule.h"
 #include "analysis/record/run_record.h"
-#include "analysis/verdict/objectives.h"
 #include "scenarios/language/read/objectives.h"
 
 struct objective_runs {

@@ -1,4 +1,4 @@
-#include "analysis/verdict/ledger.h"
+#include "analysis/checks/ledger.h"
 
 #include <inttypes.h>
 #include <math.h>

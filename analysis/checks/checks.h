@@ -3,12 +3,12 @@
  *
  * The status is 0 if every goal was tested and held, in every variant. A variant without goals is
  * an experiment: it fails only if an invariant is violated, or a limit ends a run. */
-#ifndef CONCLAVE_VERDICT_CHECKS_H
-#define CONCLAVE_VERDICT_CHECKS_H
+#ifndef CONCLAVE_CHECKS_CHECKS_H
+#define CONCLAVE_CHECKS_CHECKS_H
 
+#include "analysis/checks/ledger.h"
+#include "analysis/checks/objectives.h"
 #include "analysis/variants/contenders.h"
-#include "analysis/verdict/ledger.h"
-#include "analysis/verdict/objectives.h"
 
 #define UNTESTED_REASON "not everything was tested"
 

@@ -1,4 +1,4 @@
-#include "analysis/verdict/checks.h"
+#include "analysis/checks/checks.h"
 
 #include <string.h>
 

@@ -2,7 +2,7 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "analysis/verdict/checks.h"
+#include "analysis/checks/checks.h"
 
 static bool ends_in_outage(const struct contender *own, int64_t seed)
 {

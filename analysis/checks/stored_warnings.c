@@ -1,8 +1,8 @@
-#include "analysis/verdict/stored_warnings.h"
+#include "analysis/checks/stored_warnings.h"
 
+#include "analysis/checks/test_cases.h"
 #include "analysis/runner/load_stored.h"
 #include "analysis/runner/warnings.h"
-#include "analysis/verdict/test_cases.h"
 
 /* The variants of a file are judged together, because one can use a setting that another ignores.
  * `is_taken` marks the groups that are loaded. */

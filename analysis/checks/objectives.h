@@ -1,7 +1,7 @@
 /* Judges `objectives:` over all runs of a variant. A metric stands for its 95 % interval, as
  * table.h computes it. Every command takes its verdicts and their words from here. */
-#ifndef CONCLAVE_VERDICT_OBJECTIVES_H
-#define CONCLAVE_VERDICT_OBJECTIVES_H
+#ifndef CONCLAVE_CHECKS_OBJECTIVES_H
+#define CONCLAVE_CHECKS_OBJECTIVES_H
 
 #include "analysis/base/check_list.h"
 #include "analysis/base/json.h"

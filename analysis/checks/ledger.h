@@ -1,7 +1,7 @@
 /* Adds up the outcomes of the runs of one variant, for checks_judge(). They come from finished
  * runs, or from stored rows. */
-#ifndef CONCLAVE_VERDICT_LEDGER_H
-#define CONCLAVE_VERDICT_LEDGER_H
+#ifndef CONCLAVE_CHECKS_LEDGER_H
+#define CONCLAVE_CHECKS_LEDGER_H
 
 #include "analysis/base/distinct.h"
 #include "analysis/problems/untested.h"

@@ -3,8 +3,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/checks/objectives.h"
 #include "analysis/problems/demands.h"
-#include "analysis/verdict/objectives.h"
 #include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/periods.h"
