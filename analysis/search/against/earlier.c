@@ -7,10 +7,10 @@
 #include "analysis/base/array.h"
 #include "analysis/base/file_names.h"
 #include "analysis/base/interrupt.h"
-#include "analysis/run/suite_files.h"
 #include "analysis/runner/bases.h"
 #include "analysis/search/against/partners.h"
 #include "analysis/search/against/renames.h"
+#include "analysis/suite/suite_files.h"
 #include "scenarios/language/read/input_supply.h"
 
 static const char *file_name_of(const char *path)

@@ -12,8 +12,8 @@
 #include "analysis/base/output.h"
 #include "analysis/base/text.h"
 #include "analysis/checks/test_cases.h"
-#include "analysis/run/suite_files.h"
 #include "analysis/runner/warnings.h"
+#include "analysis/suite/suite_files.h"
 #include "analysis/variants/table.h"
 #include "sim/observe/metric_traits.h"
 

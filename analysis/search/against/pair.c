@@ -11,11 +11,11 @@
 #include "analysis/base/leftovers.h"
 #include "analysis/base/text.h"
 #include "analysis/checks/checks.h"
-#include "analysis/run/caveats.h"
-#include "analysis/run/seeds.h"
 #include "analysis/runner/sequence.h"
 #include "analysis/runner/warnings.h"
 #include "analysis/search/against/earlier.h"
+#include "analysis/suite/caveats.h"
+#include "analysis/suite/seeds.h"
 #include "scenarios/language/read/variants.h"
 
 /* A comparison announces more seeds once it has used about this part of a limit. */

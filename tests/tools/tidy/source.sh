@@ -36,7 +36,7 @@ layers=(
     'compare'
     'adviser'
     'explain'
-    'run'
+    'suite'
     'search'
     'plot'
     'playground'
