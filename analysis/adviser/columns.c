@@ -30,19 +30,19 @@ static bool check(const struct cell_job *job, const struct column *)
 {
     struct bench *bench = job->bench;
     struct count *counts = job->cell->counts;
-    struct advice_list list = {.skipped = ADVICE_ON_FILE};
+    struct warning_list list = {.skipped = WARNING_ON_FILE};
     struct warning warning;
-    advice_add(&list, job->scenario, true);
+    warning_list_add(&list, job->scenario, true);
     job->cell->warnings = arena_array(bench->arena, bench->symptoms.capacity, sizeof(const char *));
     for (size_t i = 0; i < list.count; i++) {
-        if (!advice_warning(&list, i, &warning))
+        if (!warning_list_entry(&list, i, &warning))
             continue;
         const unsigned symptom = symptoms_of_warning(&bench->symptoms, &warning);
         if (counts[symptom].runs == 0)
             job->cell->warnings[symptom] = arena_format(bench->arena, "%s", warning.words);
         count_add(&counts[symptom], 1);
     }
-    advice_clear(&list);
+    warning_list_clear(&list);
     count_add(&counts[SYMPTOM_RANGE], value_ranges_have_absurd(&bench->ranges, job->scenario));
     count_add(&counts[SYMPTOM_HEARTBEAT],
               value_ranges_have_rare_heartbeat(&bench->ranges, job->scenario));

@@ -7,8 +7,8 @@
 #include "analysis/base/memory.h"
 #include "analysis/base/phrase_goal.h"
 #include "analysis/statistics/decision.h"
-#include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/expression/reading.h"
+#include "scenarios/language/warnings/unmeasured.h"
 
 /* ---- The goals ------------------------------------------------------------------------------- */
 

@@ -2,8 +2,8 @@
 #include "analysis/adviser/rates.h"
 #include "analysis/adviser/rule_parts.h"
 #include "analysis/adviser/thresholds.h"
-#include "scenarios/language/advice/advice.h"
 #include "scenarios/language/systems/system.h"
+#include "scenarios/language/warnings/warnings.h"
 
 bool rule_is_marked(const struct candidate *candidate, enum problem_topic topic)
 {
@@ -155,7 +155,7 @@ static bool restores_bound(const struct advice_table *t, const struct candidate_
     bool resolves_warning = false;
     EACH_FINDING (f, t)
         resolves_warning |= f->column == COLUMN_CHECK && (j->gone & bit_of(t, f)) != 0;
-    return resolves_warning && advice_broken_bound(t->bench.scenario).option != NULL;
+    return resolves_warning && scenario_broken_bound(t->bench.scenario).option != NULL;
 }
 
 /* The change has a cost that only the user can weigh. A cluster that is down has nothing to
@@ -253,6 +253,6 @@ enum advice_verdict rule_verdict(const struct advice_table *t)
     if (t->choice != t->present)
         return is_trade(t) ? ADVICE_TRADE : ADVICE_CHANGE;
     is_unsure |= budget->untried != 0 || rule_findings(t, STANDING_RARE) != 0;
-    is_unsure |= advice_broken_bound(t->bench.scenario).option != NULL;
+    is_unsure |= scenario_broken_bound(t->bench.scenario).option != NULL;
     return is_unsure || has_open_goal(t) ? ADVICE_CANNOT_TELL : ADVICE_KEEP;
 }

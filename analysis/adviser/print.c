@@ -9,7 +9,7 @@
 #include "analysis/adviser/rates.h"
 #include "analysis/adviser/thresholds.h"
 #include "analysis/rate/words.h"
-#include "scenarios/language/advice/advice.h"
+#include "scenarios/language/warnings/warnings.h"
 #include "sim/assert.h"
 #include "sim/faults/fault.h"
 
@@ -163,7 +163,7 @@ static const char *reason_of_doubt(struct advice_table *t)
         return open;
     if (rates_leave_doubt(t) && rule_unmet(t) == 0)
         return rates_doubt_words(t);
-    const struct broken_bound bound = advice_broken_bound(t->bench.scenario);
+    const struct broken_bound bound = scenario_broken_bound(t->bench.scenario);
     if (bound.option == NULL || t->choice != t->present || rule_unmet(t) != 0)
         return "the search reached its limit of simulated events";
     return arena_format(&t->arena,

@@ -90,7 +90,7 @@ unsigned symptoms_of_warning(struct symptoms *symptoms, const struct warning *w)
         return symptoms->count - 1;
     /* The trials show what an unusual number of members costs. */
     const bool is_remark
-        = w->is_idle || w->basis == BASIS_COUNT || w->kind->topic != ADVICE_ON_CLUSTER;
+        = w->is_idle || w->basis == BASIS_COUNT || w->kind->topic != WARNING_ON_CLUSTER;
     symptoms->all[symptoms->count] = (struct symptom){
         RANK_WARNING,          PROBLEM_COUNT,     .words = arena_format(arena, "%s", w->words),
         .kind = w->kind,       .basis = w->basis, .setting = arena_format(arena, "%s", setting),

@@ -4,7 +4,7 @@
 
 #include "analysis/adviser/goals.h"
 #include "analysis/problems/problems.h"
-#include "scenarios/language/advice/advice.h"
+#include "scenarios/language/warnings/warnings.h"
 
 #define SYMPTOM_WARNINGS_MAX 16u /* further kinds of warnings share the last symptom */
 
@@ -51,7 +51,7 @@ struct symptom {
     bool is_of_failover; /* of a goal: it also holds for a crash of the leader */
     unsigned subjects;   /* of a goal: those of its metrics; see enum metric_subject */
     /* Of a warning: */
-    const struct advice_kind *kind;
+    const struct warning_kind *kind;
     enum warning_basis basis;
     const char *setting; /* or "" */
     bool is_remark;      /* it needs no change, as if it says that a setting has no effect */

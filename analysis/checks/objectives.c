@@ -8,7 +8,7 @@
 #include "analysis/checks/objective_runs.h"
 #include "analysis/problems/untested.h"
 #include "analysis/rate/words.h"
-#include "scenarios/language/advice/unmeasured.h"
+#include "scenarios/language/warnings/unmeasured.h"
 #include "sim/observe/metric_traits.h"
 
 static int by_id(const void *a, const void *b)

@@ -5,10 +5,10 @@
 
 #include "analysis/checks/objectives.h"
 #include "analysis/problems/demands.h"
-#include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/periods.h"
 #include "scenarios/language/text/units.h"
+#include "scenarios/language/warnings/unmeasured.h"
 
 static const struct {
     const char *word, *key;

@@ -14,8 +14,8 @@
 #include "analysis/plugin/plugin.h"
 #include "analysis/runner/load_added.h"
 #include "analysis/runner/warnings.h"
-#include "scenarios/language/advice/metric_names.h"
 #include "scenarios/language/expression/rates.h"
+#include "scenarios/language/warnings/metric_names.h"
 
 /* Two commands also have the form of an option. */
 static char *spelled_out(char *word)

@@ -13,12 +13,12 @@
 #include "analysis/runner/summary/happenings.h"
 #include "analysis/runner/summary/own_words.h"
 #include "analysis/runner/summary/summary.h"
-#include "scenarios/language/advice/advice.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/variants.h"
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/wording.h"
 #include "scenarios/language/text/yaml.h"
+#include "scenarios/language/warnings/warnings.h"
 #include "sim/steps/step.h"
 
 #define MEMORY_MAX (UINT64_C(512) << 20) /* of the simulated cluster */
@@ -160,10 +160,10 @@ static void tell_overlaps(const struct run_result *r, struct json *j)
 static void tell_texts(struct arena *arena, const struct playground *p, struct json *j)
 {
     struct builder b;
-    struct advice_list list = {.skipped = ADVICE_FOR_AUTHOR};
-    advice_add(&list, p->scenario, true);
-    advice_print(&list, builder_open(&b, arena));
-    advice_clear(&list);
+    struct warning_list list = {.skipped = WARNING_FOR_AUTHOR};
+    warning_list_add(&list, p->scenario, true);
+    warning_list_print(&list, builder_open(&b, arena));
+    warning_list_clear(&list);
     json_text(j, "warnings", builder_close(&b));
     summary_print(&p->record, &p->endings, builder_open(&b, arena));
     json_text(j, "summary", builder_close(&b));

@@ -8,7 +8,7 @@
 #include "analysis/store/stored_scenario.h"
 #include "analysis/variants/captions.h"
 #include "analysis/variants/guards.h"
-#include "scenarios/language/advice/advice.h"
+#include "scenarios/language/warnings/warnings.h"
 
 #define NAMED_MAX 5u /* more designs get only the range of their timeouts */
 

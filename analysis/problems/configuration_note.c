@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "analysis/problems/misconfiguration.h"
-#include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/read/assumed.h"
 #include "scenarios/language/read/extends.h"
+#include "scenarios/language/warnings/unmeasured.h"
 
 #define ELLIPSIS "…"
 #define SUGGESTION_ROOM 200u /* bytes that a long reason leaves for the suggestion */

@@ -3,7 +3,7 @@
 #include <math.h>
 
 #include "analysis/record/origins.h"
-#include "scenarios/language/advice/intervals.h"
+#include "scenarios/language/warnings/intervals.h"
 #include "sim/cluster/needs.h"
 #include "sim/faults/fault.h"
 

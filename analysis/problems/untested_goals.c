@@ -1,6 +1,6 @@
 /* Why a run has not tested one of its expectations. */
 #include "analysis/problems/untested.h"
-#include "scenarios/language/advice/unmeasured.h"
+#include "scenarios/language/warnings/unmeasured.h"
 #include "sim/metrics.h"
 #include "sim/observe/metric_traits.h"
 

@@ -45,7 +45,7 @@ static bool follows_fault(const struct scenario *s, const struct run_result *r,
 
 /* Divides the elections of the metric `spurious_elections` into `deposed` and `disturbed`. */
 static void count_deposed(const struct scenario *s, const struct run_result *result,
-                          struct advice_trial *trial)
+                          struct short_runs *trial)
 {
     for (uint32_t i = 0; i < result->election_count; i++) {
         const struct election_row *row = &result->elections[i];
@@ -80,7 +80,7 @@ static bool stalls_without_clients(const struct scenario *s)
  * the node's timers and messages look for such a write, too. */
 static void watch_disk(void *context, const struct world *w, const struct record *r)
 {
-    struct advice_trial *trial = context;
+    struct short_runs *trial = context;
     if (r->kind == RECORD_SYNCED)
         trial->write_waited |= r->fault != 0;
     else if (world_disk_is_stalled(w, r->node))
@@ -88,7 +88,7 @@ static void watch_disk(void *context, const struct world *w, const struct record
 }
 
 static void find_idle_stall(const struct scenario *s, const struct run_result *r,
-                            struct advice_trial *trial)
+                            struct short_runs *trial)
 {
     for (uint32_t i = 0; i < r->fault_count && trial->idle_stall == NULL; i++)
         if (stalls(r->faults[i].kind) && r->faults[i].spec < s->fault_count
@@ -102,7 +102,7 @@ static void find_idle_stall(const struct scenario *s, const struct run_result *r
 
 static bool note_run(void *context, const struct run_record *record)
 {
-    struct advice_trial *trial = context;
+    struct short_runs *trial = context;
     count_deposed(record->scenario, &record->result, trial);
     if (stalls_without_clients(record->scenario))
         find_idle_stall(record->scenario, &record->result, trial);
@@ -115,9 +115,9 @@ bool trial_is_needed(const struct scenario *scenario)
     return scenario->system[0] != '\0' || stalls_without_clients(scenario);
 }
 
-bool trial_run(const struct scenario *scenario, uint64_t events_max, struct advice_trial *trial)
+bool trial_run(const struct scenario *scenario, uint64_t events_max, struct short_runs *trial)
 {
-    *trial = (struct advice_trial){0};
+    *trial = (struct short_runs){0};
     const struct observer disks
         = {.context = trial,
            .interest = INTEREST(SYNCED) | INTEREST(TIMER_FIRED) | INTEREST(DELIVERED),

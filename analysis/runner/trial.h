@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_RUNNER_TRIAL_H
 #define CONCLAVE_RUNNER_TRIAL_H
 
-#include "scenarios/language/advice/advice.h"
+#include "scenarios/language/warnings/warnings.h"
 
 /* So many events take a few tenths of a second. A limit in events, unlike one in seconds, gives the
  * same result on each machine. */
@@ -17,6 +17,6 @@ bool trial_is_needed(const struct scenario *scenario);
 
 /* Runs the scenario with the seeds 1, 2, 3 and so on, until there were so many events. Returns
  * false for a larger cluster, or if no run was possible. */
-bool trial_run(const struct scenario *scenario, uint64_t events_max, struct advice_trial *trial);
+bool trial_run(const struct scenario *scenario, uint64_t events_max, struct short_runs *trial);
 
 #endif

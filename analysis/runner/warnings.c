@@ -20,19 +20,19 @@ bool warnings_vary_by_seed(const struct scenario *scenario)
     return yaml_find(scenario_tree(scenario), "draw", NULL) != NULL;
 }
 
-static void add_draws(struct advice_list *list, const struct scenario *scenario)
+static void add_draws(struct warning_list *list, const struct scenario *scenario)
 {
     for (uint64_t seed = 1; warnings_vary_by_seed(scenario) && seed <= SEEDS; seed++) {
         struct diagnostics ignored = {0};
         struct scenario *drawn = scenario_of_seed(scenario, seed, &ignored);
         if (drawn != NULL)
-            advice_add(list, drawn, false);
+            warning_list_add(list, drawn, false);
         scenario_free(drawn);
         diagnostics_clear(&ignored);
     }
 }
 
-static void add_variants(struct advice_list *list, const struct load_request *request,
+static void add_variants(struct warning_list *list, const struct load_request *request,
                          const struct loaded *loaded)
 {
     for (unsigned i = 0; i < document_variant_count(loaded->document); i++) {
@@ -40,7 +40,7 @@ static void add_variants(struct advice_list *list, const struct load_request *re
             = load_if_right(request, loaded, document_variant_name(loaded->document, i));
         if (s == NULL)
             continue;
-        advice_add(list, s, false);
+        warning_list_add(list, s, false);
         add_draws(list, s);
         scenario_free(s);
     }
@@ -48,13 +48,12 @@ static void add_variants(struct advice_list *list, const struct load_request *re
 
 /* Pre-vote stops only followers that return with a higher term. So if it helps, they are the cause.
  * A version without the setting gets no such advice. */
-static void try_pre_vote(const struct scenario *scenario, uint64_t events,
-                         struct advice_trial *trial)
+static void try_pre_vote(const struct scenario *scenario, uint64_t events, struct short_runs *trial)
 {
     const struct translation *system = scenario_translation(scenario);
     char key[sizeof trial->pre_vote];
     struct diagnostics ignored = {0};
-    struct advice_trial fixed;
+    struct short_runs fixed;
     if (trial->deposed == 0 || system == NULL)
         return;
     write_option_key(key, sizeof key, scenario, "pre_vote");
@@ -101,11 +100,11 @@ static void collect_misconfigurations(const struct scenario *scenario, struct di
 }
 
 /* `goalless` is the name of a test that lacks a goal, or NULL. */
-static void print_all(FILE *out, const struct advice_list *list, const struct scenario *first,
+static void print_all(FILE *out, const struct warning_list *list, const struct scenario *first,
                       bool is_brief, const char *goalless)
 {
     warnings_print_misconfigurations(out, first);
-    (is_brief ? advice_print_briefly : advice_print)(list, out);
+    (is_brief ? warning_list_print_briefly : warning_list_print)(list, out);
     if (goalless != NULL)
         fprintf(out, "%s: warning: this test has no goal; add `expect` or `objectives`\n",
                 goalless);
@@ -115,35 +114,35 @@ unsigned warnings_report(const struct load_request *request, const struct loaded
                          struct scenario *const *scenarios, unsigned count,
                          struct warnings_options options)
 {
-    struct advice_list list = {.sums_seeds = !options.is_single_run};
+    struct warning_list list = {.sums_seeds = !options.is_single_run};
     const bool is_strict = request->strict_warnings != NULL;
     if (options.quiet && !is_strict && options.found == NULL)
         return 0;
     list.skipped
-        = shipped_is_ours(scenario_tree(scenarios[0])->source->name) ? ADVICE_FOR_AUTHOR : 0;
+        = shipped_is_ours(scenario_tree(scenarios[0])->source->name) ? WARNING_FOR_AUTHOR : 0;
     if (options.omits_notes)
-        list.skipped |= ADVICE_ON_SPELLING;
+        list.skipped |= WARNING_ON_SPELLING;
     for (unsigned i = 0; i < count; i++) {
-        struct advice_trial trial;
+        struct short_runs trial;
         const bool tried = options.tries && trial_is_needed(scenarios[i])
                            && trial_run(scenarios[i], TRIAL_EVENTS / count, &trial);
         if (tried)
             try_pre_vote(scenarios[i], TRIAL_EVENTS / count, &trial);
         list.trial = tried ? &trial : NULL;
-        advice_add(&list, scenarios[i], true);
+        warning_list_add(&list, scenarios[i], true);
         list.trial = NULL;
     }
-    for (unsigned i = 0; i < count && advice_may_be_used(&list); i++)
+    for (unsigned i = 0; i < count && warning_list_may_be_used(&list); i++)
         add_draws(&list, scenarios[i]);
-    if (advice_may_be_used(&list))
+    if (warning_list_may_be_used(&list))
         add_variants(&list, request, loaded);
     for (unsigned i = 0; i < options.vary.count; i++)
-        advice_name_option(&list, "--vary", options.vary.texts[i]);
+        warning_list_name_option(&list, "--vary", options.vary.texts[i]);
     bool lacks_goals = options.is_test;
     for (unsigned i = 0; lacks_goals && i < count; i++)
         lacks_goals = !scenario_has_goals(scenarios[i]);
     /* `import` of version 0.2.0 wrote such stalls, and its scenarios must still pass --strict. */
-    const unsigned warnings = advice_count_without(&list, "idle_stalls")
+    const unsigned warnings = warning_list_count_without(&list, "idle_stalls")
                               + misconfigurations_of(scenarios[0])->count + lacks_goals;
     if (is_strict)
         *request->strict_warnings += warnings;
@@ -154,9 +153,9 @@ unsigned warnings_report(const struct load_request *request, const struct loaded
         print_all(options.copy, &list, scenarios[0], true, goalless);
     if (options.found != NULL) {
         collect_misconfigurations(scenarios[0], &options.found->warnings);
-        advice_collect_apart(&list, &options.found->warnings, &options.found->notes);
+        warning_list_collect_apart(&list, &options.found->warnings, &options.found->notes);
     }
-    advice_clear(&list);
+    warning_list_clear(&list);
     return warnings;
 }
 
@@ -169,13 +168,13 @@ bool warnings_report_if_strict(const struct load_request *request, const struct 
 
 void warnings_report_on_answer(struct scenario *const *scenarios, unsigned count, bool uses_faults)
 {
-    struct advice_list list = {.skipped = ADVICE_ON_FILE | (uses_faults ? 0 : ADVICE_ON_FAULTS)};
+    struct warning_list list = {.skipped = WARNING_ON_FILE | (uses_faults ? 0 : WARNING_ON_FAULTS)};
     for (unsigned i = 0; i < count; i++)
-        advice_add(&list, scenarios[i], true);
-    for (unsigned i = 0; i < count && advice_may_be_used(&list); i++)
+        warning_list_add(&list, scenarios[i], true);
+    for (unsigned i = 0; i < count && warning_list_may_be_used(&list); i++)
         add_draws(&list, scenarios[i]);
-    advice_print(&list, text_err());
-    advice_clear(&list);
+    warning_list_print(&list, text_err());
+    warning_list_clear(&list);
     if (count > 0 && scenario_has_client(scenarios[0]))
         (void) cli_say("these trials are too short for the client to read back, so they find no "
                        "lost writes; `sweep` and `hunt` do");

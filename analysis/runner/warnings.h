@@ -1,5 +1,5 @@
 /* Warnings about settings that cannot work, for the commands that run a scenario. The rules are in
- * scenarios/language/advice/advice.h. */
+ * scenarios/language/warnings/warnings.h. */
 #ifndef CONCLAVE_RUNNER_WARNINGS_H
 #define CONCLAVE_RUNNER_WARNINGS_H
 

@@ -6,10 +6,10 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
 #include "analysis/store/earlier_metrics.h"
-#include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/read/graft.h"
 #include "scenarios/language/read/parameters.h"
 #include "scenarios/language/read/variants.h"
+#include "scenarios/language/warnings/unmeasured.h"
 #include "sim/cluster/times.h"
 
 struct scenario_facts scenario_facts_of(const struct scenario *s)

@@ -8,11 +8,11 @@
 #include "analysis/problems/misconfiguration.h"
 #include "analysis/runner/shipped.h"
 #include "analysis/suite/suite_report.h"
-#include "scenarios/language/advice/advice.h"
 #include "scenarios/language/read/assumed.h"
 #include "scenarios/language/read/extends.h"
 #include "scenarios/language/read/objectives.h"
 #include "scenarios/language/text/yaml.h"
+#include "scenarios/language/warnings/warnings.h"
 #include "sim/observe/metric_traits.h"
 
 static bool is_about(const char *goal, enum problem_topic topic)
@@ -55,16 +55,16 @@ static const char *unwatched_problems(struct arena *arena, const struct scenario
 
 static void write_fixed_times(FILE *out, const struct scenario *s)
 {
-    struct advice_list list = {.sums_seeds = true};
+    struct warning_list list = {.sums_seeds = true};
     struct warning advice;
-    list.skipped = shipped_is_ours(scenario_tree(s)->source->name) ? ADVICE_FOR_AUTHOR : 0;
-    advice_add(&list, s, true);
+    list.skipped = shipped_is_ours(scenario_tree(s)->source->name) ? WARNING_FOR_AUTHOR : 0;
+    warning_list_add(&list, s, true);
     for (size_t i = 0; i < list.count; i++) {
-        (void) advice_warning(&list, i, &advice);
+        (void) warning_list_entry(&list, i, &advice);
         if (advice.words != NULL && strcmp(advice.kind->name, "fixed_phase") == 0)
             fprintf(out, "note: %s\n", advice.words);
     }
-    advice_clear(&list);
+    warning_list_clear(&list);
 }
 
 struct caveats caveats_of_invariants(struct arena *arena, const struct excused *excused)

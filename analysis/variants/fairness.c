@@ -4,7 +4,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/variants/captions.h"
-#include "scenarios/language/advice/advice.h"
+#include "scenarios/language/warnings/warnings.h"
 
 #define UNFAIR "The comparison may be unfair"
 
@@ -24,18 +24,18 @@ static void add_warning(struct handicaps *list, const char *algorithm, uint32_t 
 void handicaps_add(struct handicaps *list, const struct run_groups *groups, uint32_t group,
                    const struct scenario *scenario)
 {
-    struct advice_list advice = {.skipped = ~(unsigned) (ADVICE_ON_CLUSTER | ADVICE_ON_FAULTS)};
-    const struct advice_kind *last = NULL; /* the advice of one kind stands together */
-    advice_add(&advice, scenario, true);
+    struct warning_list advice = {.skipped = ~(unsigned) (WARNING_ON_CLUSTER | WARNING_ON_FAULTS)};
+    const struct warning_kind *last = NULL; /* the advice of one kind stands together */
+    warning_list_add(&advice, scenario, true);
     for (size_t i = 0; i < advice.count; i++) {
         struct warning w;
-        if (!advice_warning(&advice, i, &w) || w.is_idle || w.basis == BASIS_MAKERS
+        if (!warning_list_entry(&advice, i, &w) || w.is_idle || w.basis == BASIS_MAKERS
             || w.kind == last)
             continue;
         add_warning(list, groups->groups[group].texts[GROUP_ALGORITHM], group, &w);
         last = w.kind;
     }
-    advice_clear(&advice);
+    warning_list_clear(&advice);
 }
 
 static bool is_shared(const struct handicaps *list, const struct handicap *h, uint32_t all)

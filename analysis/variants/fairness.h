@@ -6,10 +6,10 @@
 #include "analysis/variants/groups.h"
 #include "sim/scenario.h"
 
-struct advice_kind;
+struct warning_kind;
 
 struct handicap { /* one kind of warning about the variants of one algorithm */
-    const struct advice_kind *kind;
+    const struct warning_kind *kind;
     const char *algorithm;
     const char *words; /* about the first of these variants */
     uint32_t group;    /* that variant */

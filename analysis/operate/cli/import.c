@@ -26,7 +26,7 @@ static enum exit_status run(struct cli *cli)
         if (status == EXIT_WELL && !cli_given(cli, &option_quiet)) {
             fputs(result.summary, text_err());
             diagnostics_print(&result.notes, text_err());
-            advice_print(&result.warnings, text_err());
+            warning_list_print(&result.warnings, text_err());
         }
     } else {
         status = EXIT_USAGE;

@@ -39,8 +39,8 @@ static bool make(struct cluster *c, const struct import_request *request,
     result->is_unrecognised
         = c->input.file_count > 0 && c->election->participants == NULL && c->store == NULL;
     /* The notes have the effects, at the lines of the configuration. */
-    result->warnings.skipped = ADVICE_ON_FILE | ADVICE_ON_EFFECTS;
-    advice_add(&result->warnings, c->scenario, true);
+    result->warnings.skipped = WARNING_ON_FILE | WARNING_ON_EFFECTS;
+    warning_list_add(&result->warnings, c->scenario, true);
     return true;
 }
 
@@ -74,7 +74,7 @@ void import_free(struct import_result *result)
     cluster_free(result->cluster);
     diagnostics_clear(&result->wrong);
     diagnostics_clear(&result->notes);
-    advice_clear(&result->warnings);
+    warning_list_clear(&result->warnings);
     *result = (struct import_result){0};
 }
 

@@ -6,9 +6,9 @@
 #include <stdint.h>
 
 #include "analysis/base/failure.h"
-#include "scenarios/language/advice/advice.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/read/misconfiguration.h"
+#include "scenarios/language/warnings/warnings.h"
 
 struct import_request {
     const char *const *files; /* paths; "-" is standard input */
@@ -36,7 +36,7 @@ struct import_result {
     bool is_unrecognised;    /* no file configures the system, so its defaults count */
     struct cluster *cluster; /* owns these texts */
     struct diagnostics wrong, notes;
-    struct advice_list warnings; /* those of `check`, without its short runs */
+    struct warning_list warnings; /* those of `check`, without its short runs */
 };
 
 /* Returns false if there is no scenario; then result->wrong says why. Free the result in any case.

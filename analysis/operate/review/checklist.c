@@ -6,9 +6,9 @@
 
 #include "analysis/adviser/candidates.h"
 #include "analysis/operate/review/review.h"
-#include "scenarios/language/advice/advice.h"
 #include "scenarios/language/read/assumed.h"
 #include "scenarios/language/read/guard.h"
+#include "scenarios/language/warnings/warnings.h"
 
 #define LEADER_TRIALS 15u
 #define CLEARLY 2.0 /* an outage that is this many times shorter has not waited for a timeout */

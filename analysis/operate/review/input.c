@@ -95,16 +95,16 @@ static const char *option_of_import(const struct import_request *r)
 
 static void find_warnings(struct review_input *input)
 {
-    struct advice_list all = {.skipped = ADVICE_ON_FILE}, said = all;
-    said.skipped |= input->is_imported ? ADVICE_ON_EFFECTS : 0;
+    struct warning_list all = {.skipped = WARNING_ON_FILE}, said = all;
+    said.skipped |= input->is_imported ? WARNING_ON_EFFECTS : 0;
     for (unsigned i = 0; i < input->plan.variant_count; i++) {
-        advice_add(&all, input->plan.scenarios[i], true);
-        advice_add(&said, input->plan.scenarios[i], true);
+        warning_list_add(&all, input->plan.scenarios[i], true);
+        warning_list_add(&said, input->plan.scenarios[i], true);
     }
-    advice_collect(&said, &input->warnings);
-    input->warning_count = advice_count(&all);
-    advice_clear(&all);
-    advice_clear(&said);
+    warning_list_collect(&said, &input->warnings);
+    input->warning_count = warning_list_count(&all);
+    warning_list_clear(&all);
+    warning_list_clear(&said);
 }
 
 static void find_misconfigurations(struct review_input *input, const struct text_list *set)

@@ -12,8 +12,8 @@
 #include "analysis/search/sweep/check_lines.h"
 #include "analysis/search/sweep/evaluation.h"
 #include "analysis/suite/screen.h"
-#include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/read/objectives.h"
+#include "scenarios/language/warnings/unmeasured.h"
 #include "sim/cluster/times.h"
 #include "sim/faults/schedule/absent_store.h"
 

@@ -12,8 +12,8 @@
 #include "analysis/search/shrink/shrink.h"
 #include "analysis/store/query.h"
 #include "analysis/store/writer.h"
-#include "scenarios/language/advice/advice.h"
 #include "scenarios/language/language.h"
+#include "scenarios/language/warnings/warnings.h"
 #include "sim/faults/fault.h"
 
 /* ---- The kinds ------------------------------------------------------------------------------- */
@@ -177,18 +177,18 @@ Test(new_kind, shrink_keeps_the_fault_that_matters)
 static void expect_advice(const char *faults, bool expected)
 {
     struct loaded l = run(faults);
-    struct advice_list list = {0};
+    struct warning_list list = {0};
     char *said = NULL;
     size_t length = 0;
     FILE *out = open_memstream(&said, &length);
     cr_assert_not_null(out);
-    advice_add(&list, l.scenario, true);
-    advice_print(&list, out);
+    warning_list_add(&list, l.scenario, true);
+    warning_list_print(&list, out);
     cr_assert_eq(fclose(out), 0);
     cr_expect_eq(strstr(said, "no earlier fault stops a node") != NULL, expected, "%s: %s", faults,
                  said);
     free(said);
-    advice_clear(&list);
+    warning_list_clear(&list);
     free_loaded(&l);
 }
 

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "algorithms/techniques.h"
-#include "scenarios/language/advice/advice.h"
 #include "scenarios/language/read/catalog.h"
+#include "scenarios/language/warnings/warnings.h"
 #include "sim/faults/fault.h"
 #include "tests/unit/language/reading.h"
 
@@ -17,20 +17,20 @@
 static char *advice_on(const char *text, const char *variant)
 {
     struct reading all = read_right(text, NULL, NULL, 0);
-    struct advice_list list = {0};
+    struct warning_list list = {0};
     char *said = NULL;
     size_t length = 0;
     FILE *out = open_memstream(&said, &length);
     cr_assert_not_null(out);
-    advice_add(&list, all.scenario, true);
+    warning_list_add(&list, all.scenario, true);
     if (variant != NULL) {
         struct reading other = read_right(text, variant, NULL, 0);
-        advice_add(&list, other.scenario, false);
+        warning_list_add(&list, other.scenario, false);
         reading_close(&other);
     }
-    advice_print(&list, out);
+    warning_list_print(&list, out);
     (void) fclose(out);
-    advice_clear(&list);
+    warning_list_clear(&list);
     reading_close(&all);
     return said;
 }
@@ -140,27 +140,27 @@ Test(advice, the_advice_of_a_vendor_depends_on_the_network)
 }
 
 /* All advice on a scenario of etcd, if its short runs have this result. */
-static void expect_trial(const char *settings, struct advice_trial trial, const char *words)
+static void expect_trial(const char *settings, struct short_runs trial, const char *words)
 {
     char text[512], *said = NULL;
     size_t length = 0;
     (void) snprintf(text, sizeof text, "%s%s", ETCD, settings);
     struct reading r = read_right(text, NULL, NULL, 0);
-    struct advice_list list = {.trial = &trial};
+    struct warning_list list = {.trial = &trial};
     FILE *out = open_memstream(&said, &length);
-    advice_add(&list, r.scenario, true);
-    advice_print(&list, out);
+    warning_list_add(&list, r.scenario, true);
+    warning_list_print(&list, out);
     (void) fclose(out);
     cr_expect(*words == '\0' ? *said == '\0' : strstr(said, words) != NULL,
               "%s\n--- no `%s` in:\n%s", text, words, said);
-    advice_clear(&list);
+    warning_list_clear(&list);
     reading_close(&r);
     free(said);
 }
 
 Test(advice, the_simulation_can_disagree_with_the_advice_of_a_vendor)
 {
-    static const struct advice_trial well
+    static const struct short_runs well
         = {.simulated = 20 * HOUR, .elected = 3},
         bad = {.simulated = 20 * HOUR, .elected = 9, .deposed = 2, .seed = 17, .election = 3},
         never = {.simulated = 30 * MINUTE};
@@ -181,7 +181,7 @@ Test(advice, the_simulation_can_disagree_with_the_advice_of_a_vendor)
 
 Test(advice, leaders_that_fall_only_after_faults_neither_raise_an_alarm_nor_clear_a_setting)
 {
-    static const struct advice_trial hit = {.simulated = HOUR, .elected = 9, .disturbed = 4};
+    static const struct short_runs hit = {.simulated = HOUR, .elected = 9, .disturbed = 4};
     expect_trial("network: {latency: 1ms}\n", hit, "");
     expect_trial("network: {latency: 60ms}\n", hit, "The simulation cannot tell");
 }
@@ -479,17 +479,17 @@ Test(advice, a_setting_that_a_variant_uses_gets_no_warning)
 Test(advice, the_same_place_gets_only_one_warning)
 {
     struct reading one = read_right(HEAD "raft: {window: 9}\n", NULL, NULL, 0);
-    struct advice_list list = {0};
-    advice_add(&list, one.scenario, true);
-    advice_add(&list, one.scenario, true);
+    struct warning_list list = {0};
+    warning_list_add(&list, one.scenario, true);
+    warning_list_add(&list, one.scenario, true);
     cr_expect_eq(list.count, 1);
-    advice_clear(&list);
+    warning_list_clear(&list);
     reading_close(&one);
 }
 
 Test(advice, every_kind_of_advice_has_a_description)
 {
-    for (const struct advice_kind *k = advice_kinds; k->name != NULL; k++)
+    for (const struct warning_kind *k = warning_kinds; k->name != NULL; k++)
         cr_expect(strlen(k->about) > 20, "%s", k->name);
 }
 

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "algorithms/patroni/patroni.h"
-#include "scenarios/language/advice/advice.h"
 #include "scenarios/language/systems/stored_sizes.h"
 #include "scenarios/language/text/units.h"
+#include "scenarios/language/warnings/warnings.h"
 #include "tests/unit/language/reading.h"
 
 #define KEY "patroni.maximum_lag_on_failover"
@@ -41,16 +41,16 @@ static void expect_writes(const char *value, const char *more, uint32_t writes)
     for (enum place place = 0; place < PLACE_COUNT; place++) {
         struct reading r = read_at(place, value, more);
         const struct patroni_config *config = r.scenario->configs[1];
-        struct advice_list list = {0};
+        struct warning_list list = {0};
         struct diagnostics said = {0};
         cr_expect_eq(config->maximum_lag_on_failover, writes, "%s in place %u is %u", value, place,
                      config->maximum_lag_on_failover);
-        advice_add(&list, r.scenario, true);
-        advice_collect(&list, &said);
-        cr_expect_eq(advice_count(&list), 0, "%s in place %u", value, place);
+        warning_list_add(&list, r.scenario, true);
+        warning_list_collect(&list, &said);
+        cr_expect_eq(warning_list_count(&list), 0, "%s in place %u", value, place);
         cr_expect_eq(said.count, 0, "%s in place %u", value, place);
         diagnostics_clear(&said);
-        advice_clear(&list);
+        warning_list_clear(&list);
         reading_close(&r);
     }
 }

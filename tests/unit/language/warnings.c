@@ -2,7 +2,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "scenarios/language/advice/advice.h"
+#include "scenarios/language/warnings/warnings.h"
 #include "tests/unit/language/reading.h"
 
 #define RAFT "duration: 30s\ncluster: {nodes: 3}\nalgorithm: raft\n"
@@ -11,12 +11,12 @@
 static void expect_warning(const char *text, const char *kind)
 {
     struct reading r = read_right(text, NULL, NULL, 0);
-    struct advice_list list = {0};
-    advice_add(&list, r.scenario, true);
-    cr_expect_eq(advice_count(&list), kind != NULL, "%s", text);
+    struct warning_list list = {0};
+    warning_list_add(&list, r.scenario, true);
+    cr_expect_eq(warning_list_count(&list), kind != NULL, "%s", text);
     if (kind != NULL)
-        cr_expect_eq(advice_count_without(&list, kind), 0, "%s", text);
-    advice_clear(&list);
+        cr_expect_eq(warning_list_count_without(&list, kind), 0, "%s", text);
+    warning_list_clear(&list);
     reading_close(&r);
 }
 

@@ -1,7 +1,7 @@
 /* Processes that share a machine. */
 #include <criterion/criterion.h>
 
-#include "scenarios/language/advice/advice.h"
+#include "scenarios/language/warnings/warnings.h"
 #include "tests/unit/scenarios/running.h"
 
 static const char three_machines[] = "duration: 3m\n"
@@ -42,13 +42,13 @@ Test(machines, the_processes_of_an_isolated_machine_still_reach_each_other)
 static unsigned warnings_with_regions(const char *regions, uint32_t region_of_store)
 {
     struct running r;
-    struct advice_list advice = {0};
+    struct warning_list advice = {0};
     open_with(&r, "cluster.regions", regions);
     cr_expect_eq(r.scenario->region_of[3], region_of_store);
-    advice_add(&advice, r.scenario, true);
-    unsigned count
-        = advice_count(&advice) - advice_count_without(&advice, "services_without_region");
-    advice_clear(&advice);
+    warning_list_add(&advice, r.scenario, true);
+    unsigned count = warning_list_count(&advice)
+                     - warning_list_count_without(&advice, "services_without_region");
+    warning_list_clear(&advice);
     running_close(&r);
     return count;
 }

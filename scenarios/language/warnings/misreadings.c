@@ -2,10 +2,10 @@
  * narrow on purpose: wider forms also fit scenarios that are right. */
 #include <string.h>
 
-#include "scenarios/language/advice/look.h"
-#include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/text/units.h"
+#include "scenarios/language/warnings/look.h"
+#include "scenarios/language/warnings/unmeasured.h"
 #include "sim/cluster/times.h"
 #include "sim/engine/run_end.h"
 #include "sim/faults/schedule/chaos.h"
@@ -258,7 +258,7 @@ void look_at_phase(struct look *l)
     const uint32_t first = first_leader_fault(s);
     const struct yaml *chosen = yaml_find(l->root, "algorithm", NULL);
     /* The fixed times of a shipped scenario suit the algorithms that it names itself. */
-    const bool is_reviewed = (l->list->skipped & ADVICE_FOR_AUTHOR) != 0 && chosen != NULL
+    const bool is_reviewed = (l->list->skipped & WARNING_FOR_AUTHOR) != 0 && chosen != NULL
                              && chosen->source == l->root->source;
     if (!l->list->sums_seeds || !a->has_fixed_phase || first == UINT32_MAX || is_reviewed)
         return;

@@ -1,7 +1,7 @@
 /* With version 2 of VRRP, a member discards the advertisements of one with another interval. Such a
  * cluster has two masters from the start. */
-#ifndef CONCLAVE_LANGUAGE_ADVICE_INTERVALS_H
-#define CONCLAVE_LANGUAGE_ADVICE_INTERVALS_H
+#ifndef CONCLAVE_LANGUAGE_WARNINGS_INTERVALS_H
+#define CONCLAVE_LANGUAGE_WARNINGS_INTERVALS_H
 
 #include "sim/scenario.h"
 

@@ -1,8 +1,8 @@
-/* Advice about the key `failure_timeout`. */
+/* Warnings about the key `failure_timeout`. */
 #include "scenarios/language/read/failure_timeout.h"
 
-#include "scenarios/language/advice/look.h"
 #include "scenarios/language/read/assumed.h"
+#include "scenarios/language/warnings/look.h"
 
 void look_at_failure_timeout(struct look *l)
 {

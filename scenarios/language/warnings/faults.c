@@ -1,6 +1,6 @@
-/* Advice about faults that have no effect, or another one than the user expects. */
-#include "scenarios/language/advice/look.h"
+/* Warnings about faults that have no effect, or another one than the user expects. */
 #include "scenarios/language/read/reader.h"
+#include "scenarios/language/warnings/look.h"
 #include "sim/faults/fault.h"
 #include "sim/faults/schedule/groups.h"
 
@@ -190,7 +190,7 @@ void look_at_group_roles(struct look *l)
 void look_at_stalls(struct look *l)
 {
     const struct scenario *s = l->scenario;
-    const struct advice_trial *trial = l->list->trial;
+    const struct short_runs *trial = l->list->trial;
     /* Where services choose the leader, as for Patroni, the model answers clients from memory. */
     const bool clients_wait = scenario_replicates_writes(s) && s->services == 0;
     const struct yaml *stalls = yaml_find(l->root, "hiccups", NULL);

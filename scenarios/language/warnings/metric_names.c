@@ -1,10 +1,10 @@
-#include "scenarios/language/advice/metric_names.h"
+#include "scenarios/language/warnings/metric_names.h"
 
 #include <ctype.h>
 #include <string.h>
 
-#include "scenarios/language/advice/look.h"
 #include "scenarios/language/expression/rates.h"
+#include "scenarios/language/warnings/look.h"
 #include "sim/metrics.h"
 #include "sim/observe/metric_traits.h"
 

@@ -1,10 +1,10 @@
-/* What advice.c, with the table of all advice, shares with the other files of advice. */
-#ifndef CONCLAVE_LANGUAGE_ADVICE_LOOK_H
-#define CONCLAVE_LANGUAGE_ADVICE_LOOK_H
+/* What warnings.c, with the table of all warnings, shares with the other files here. */
+#ifndef CONCLAVE_LANGUAGE_WARNINGS_LOOK_H
+#define CONCLAVE_LANGUAGE_WARNINGS_LOOK_H
 
-#include "scenarios/language/advice/advice.h"
 #include "scenarios/language/read/links.h"
 #include "scenarios/language/text/yaml.h"
+#include "scenarios/language/warnings/warnings.h"
 
 /* An algorithm that runs, and its section of the document. There is one part for the scenario's
  * algorithm, and one for its guest. */
@@ -15,8 +15,8 @@ struct part {
 };
 
 struct look {
-    bool is_about_value; /* each value of `--vary` gets its own advice */
-    struct advice_list *list;
+    bool is_about_value; /* each value of `--vary` gets its own warning */
+    struct warning_list *list;
     const struct scenario *scenario;
     const struct yaml *root;
     struct part parts[2];
@@ -33,7 +33,7 @@ void tell(struct look *l, const struct yaml *at, const char *format, ...)
 /* Adds a warning about a setting that has no effect in this scenario. */
 void tell_idle(struct look *l, const struct yaml *at, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-/* Gives the warning that was just added a short form, for advice_print_briefly(). */
+/* Gives the warning that was just added a short form, for warning_list_print_briefly(). */
 void tell_briefly(struct look *l, const struct yaml *at, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* Records that this scenario uses the setting, so no warning about it appears. */
@@ -63,7 +63,7 @@ const struct yaml *warn_about(struct look *l, const struct part *p, const char *
 bool technique_works(const struct look *l, const char *name, char *setting, size_t size,
                      const char **why);
 
-/* Comparing all pairs takes long, so a longer list gets no advice. */
+/* Comparing all pairs takes long, so a longer list gets no warning. */
 #define FAULTS_LOOKED_AT 500u
 /* Where the document has this entry of `faults`, or NULL. */
 const struct yaml *entry_of(const struct look *l, uint32_t fault);

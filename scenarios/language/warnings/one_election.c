@@ -1,6 +1,6 @@
 /* Advice for algorithms that hold only one election, and have no timeouts. */
 #include "algorithms/shared/facts.h"
-#include "scenarios/language/advice/look.h"
+#include "scenarios/language/warnings/look.h"
 #include "sim/faults/fault.h"
 
 /* Up to this size, all members of a complete graph can initiate, and a run takes seconds. */

@@ -1,9 +1,9 @@
-/* Advice about `cluster.priorities`. */
+/* Warnings about `cluster.priorities`. */
 #include <string.h>
 
 #include "algorithms/techniques.h"
-#include "scenarios/language/advice/look.h"
 #include "scenarios/language/systems/translation.h"
+#include "scenarios/language/warnings/look.h"
 
 /* An algorithm that ignores such priorities does what the user has asked for. */
 static bool prefers_no_node(const struct yaml *priorities)

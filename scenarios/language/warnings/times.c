@@ -1,13 +1,13 @@
-/* Advice about times that do not fit together: options of the algorithm, and the network's
+/* Warnings about times that do not fit together: options of the algorithm, and the network's
  * latency. Each algorithm declares which rules hold for its options (struct timing_advice). */
 #include <string.h>
 
-#include "scenarios/language/advice/look.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/read/latency_bound.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/units.h"
 #include "scenarios/language/text/wording.h"
+#include "scenarios/language/warnings/look.h"
 
 #define TIME_NAME_MAX 128
 
@@ -385,7 +385,7 @@ static void sample_links(const struct scenario *s, struct broken_bound *bound)
         }
 }
 
-struct broken_bound advice_broken_bound(const struct scenario *s)
+struct broken_bound scenario_broken_bound(const struct scenario *s)
 {
     const struct part p = {s->algorithm, s->config, NULL};
     if (s->link_count > LINKS_LOOKED_AT)
@@ -406,7 +406,7 @@ struct broken_bound advice_broken_bound(const struct scenario *s)
 /* If even the median exceeds the bound, look_at_round_trips() warns instead. */
 void look_at_bounds(struct look *l)
 {
-    const struct broken_bound bound = advice_broken_bound(l->scenario);
+    const struct broken_bound bound = scenario_broken_bound(l->scenario);
     char given[UNIT_TEXT_MAX], needed[UNIT_TEXT_MAX];
     if (bound.option == NULL || slowest(l->scenario, false).time > bound.given)
         return;
@@ -425,7 +425,7 @@ struct vendor {
     bool warns; /* about times: the advice on the number of servers does not count */
 };
 
-static bool shows_problem(const struct advice_trial *t)
+static bool shows_problem(const struct short_runs *t)
 {
     return t->deposed > 0 || t->elected == 0;
 }
@@ -433,7 +433,7 @@ static bool shows_problem(const struct advice_trial *t)
 /* Writes "in 6.2 simulated hours of this scenario, no healthy leader lost leadership". */
 static void write_trial(char text[WORDING_TEXT_MAX], const struct look *l)
 {
-    const struct advice_trial *t = l->list->trial;
+    const struct short_runs *t = l->list->trial;
     const char *variant = l->scenario->variant;
     char span[64], whole[400], found[64] = "no healthy leader lost leadership";
     sim_assert(t->simulated > 0);
@@ -523,7 +523,7 @@ void look_at_vendor(struct look *l)
 
 void look_at_trial(struct look *l)
 {
-    const struct advice_trial *t = l->list->trial;
+    const struct short_runs *t = l->list->trial;
     struct look silent = *l;
     struct vendor vendor;
     char trial[WORDING_TEXT_MAX], example[128] = "";

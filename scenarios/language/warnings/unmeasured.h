@@ -1,7 +1,7 @@
 /* Expectations that cannot fail in a scenario, whatever happens in its runs. `check` warns of them,
  * and all commands that run the scenario count them as skipped. */
-#ifndef CONCLAVE_LANGUAGE_ADVICE_UNMEASURED_H
-#define CONCLAVE_LANGUAGE_ADVICE_UNMEASURED_H
+#ifndef CONCLAVE_LANGUAGE_WARNINGS_UNMEASURED_H
+#define CONCLAVE_LANGUAGE_WARNINGS_UNMEASURED_H
 
 #include "sim/scenario.h"
 

@@ -1,7 +1,7 @@
-/* Advice about tests that miss a part of a leader's work. */
-#include "scenarios/language/advice/look.h"
+/* Warnings about tests that miss a part of a leader's work. */
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/text/units.h"
+#include "scenarios/language/warnings/look.h"
 #include "sim/faults/fault.h"
 
 /* Whether a test counts the time in which a leader has its role, but does not work. */

@@ -1,7 +1,7 @@
-/* Advice about options that need TCP. */
+/* Warnings about options that need TCP. */
 #include "algorithms/techniques.h"
-#include "scenarios/language/advice/look.h"
 #include "scenarios/language/systems/translation.h"
+#include "scenarios/language/warnings/look.h"
 
 static bool is_lossy(const struct link_conditions *c)
 {

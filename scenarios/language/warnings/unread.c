@@ -3,7 +3,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "scenarios/language/advice/look.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/corrections.h"
 #include "scenarios/language/read/document.h"
@@ -12,6 +11,7 @@
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/yaml_path.h"
+#include "scenarios/language/warnings/look.h"
 
 struct section {
     char name[ADVICE_SETTING_MAX];

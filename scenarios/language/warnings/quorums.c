@@ -2,8 +2,8 @@
 #include <string.h>
 
 #include "algorithms/techniques.h"
-#include "scenarios/language/advice/look.h"
 #include "scenarios/language/read/guard.h"
+#include "scenarios/language/warnings/look.h"
 #include "sim/members.h"
 
 const struct field *quorum_of(const struct algorithm *a)

@@ -1,9 +1,9 @@
-#include "scenarios/language/advice/intervals.h"
+#include "scenarios/language/warnings/intervals.h"
 
 #include <string.h>
 
-#include "scenarios/language/advice/look.h"
 #include "scenarios/language/text/units.h"
+#include "scenarios/language/warnings/look.h"
 
 /* The only interval that this member accepts; 0 if it accepts any. */
 static sim_ns required_interval(const struct scenario *s, node_id id)

@@ -1,11 +1,11 @@
-/* Advice about a scenario. The table at the end lists the kinds of advice: each kind has a sentence
+/* Warnings about a scenario. The table at the end lists the kinds of warning: each kind has a sentence
  * and a function that checks the scenario. */
 #include <string.h>
 
 #include "algorithms/techniques.h"
-#include "scenarios/language/advice/look.h"
 #include "scenarios/language/read/failure_timeout.h"
 #include "scenarios/language/systems/translation.h"
+#include "scenarios/language/warnings/look.h"
 #include "sim/guest.h"
 #include "sim/members.h"
 
@@ -377,7 +377,7 @@ static void look_at_unplaced(struct look *l)
 /* ---- All of it ------------------------------------------------------------------------------- */
 
 /* X(name, function, topic, sentence) */
-#define ADVICE(X)                                                                                  \
+#define WARNINGS(X)                                                                                \
     X(late_heartbeats, look_at_rhythms, CLUSTER,                                                   \
       "the leader sends heartbeats so rarely that its followers time out and replace it")          \
     X(single_values, look_at_single_values, CLUSTER,                                               \
@@ -527,11 +527,11 @@ static void look_at_unplaced(struct look *l)
     X(unread_writes, look_at_client, FILE,                                                         \
       "the `client` of a server file reads its writes back only during `settle`")
 
-#define ADVICE_KIND(name, look, topic, about) {#name, about, ADVICE_ON_##topic},
-const struct advice_kind advice_kinds[] = {ADVICE(ADVICE_KIND){NULL, NULL, 0}};
+#define WARNING_KIND(name, look, topic, about) {#name, about, WARNING_ON_##topic},
+const struct warning_kind warning_kinds[] = {WARNINGS(WARNING_KIND){NULL, NULL, 0}};
 
-#define ADVICE_LOOK(name, look, topic, about) look,
-static void (*const looks[])(struct look *l) = {ADVICE(ADVICE_LOOK)};
+#define WARNING_LOOK(name, look, topic, about) look,
+static void (*const looks[])(struct look *l) = {WARNINGS(WARNING_LOOK)};
 
 static void find_parts(struct look *l)
 {
@@ -549,7 +549,7 @@ static void find_parts(struct look *l)
                                                   yaml_find(l->root, guest->algorithm->name, NULL)};
 }
 
-void advice_add(struct advice_list *list, const struct scenario *scenario, bool tells)
+void warning_list_add(struct warning_list *list, const struct scenario *scenario, bool tells)
 {
     struct look l
         = {.list = list, .scenario = scenario, .root = scenario_tree(scenario), .tells = tells};
@@ -557,7 +557,7 @@ void advice_add(struct advice_list *list, const struct scenario *scenario, bool 
     for (l.kind = 0; l.kind < sizeof looks / sizeof *looks; l.kind++) {
         l.setting = NULL;
         l.basis = BASIS_MODEL;
-        if ((advice_kinds[l.kind].topic & list->skipped) == 0)
+        if ((warning_kinds[l.kind].topic & list->skipped) == 0)
             looks[l.kind](&l);
     }
 }

@@ -1,6 +1,6 @@
-/* Advice about local health checks whose failure does not move leadership. */
-#include "scenarios/language/advice/look.h"
+/* Warnings about local health checks whose failure does not move leadership. */
 #include "scenarios/language/systems/translation.h"
+#include "scenarios/language/warnings/look.h"
 #include "sim/faults/fault.h"
 
 static struct health_rule rule_of(const struct scenario *s, node_id id)

@@ -1,8 +1,8 @@
-/* Advice about faults that can do nothing, whatever happens in a run. What depends on the run, such
+/* Warnings about faults that can do nothing, whatever happens in a run. What depends on the run, such
  * as a crash of the leader before the first election, is for sim/faults/schedule/misses.c. */
-#include "scenarios/language/advice/look.h"
 #include "scenarios/language/read/objectives.h"
 #include "scenarios/language/read/reader.h"
+#include "scenarios/language/warnings/look.h"
 #include "sim/faults/schedule/occurrences.h"
 #include "sim/faults/schedule/severity.h"
 #include "sim/steps/step.h"

@@ -1,11 +1,11 @@
-/* Advice about expectations that test nothing. Such an expectation fails only after the runs, so a
+/* Warnings about expectations that test nothing. Such an expectation fails only after the runs, so a
  * forgotten workload looks like success. */
-#include "scenarios/language/advice/unmeasured.h"
+#include "scenarios/language/warnings/unmeasured.h"
 
 #include <string.h>
 
-#include "scenarios/language/advice/look.h"
 #include "scenarios/language/expression/tree.h"
+#include "scenarios/language/warnings/look.h"
 #include "sim/metrics.h"
 #include "sim/observe/convergence.h"
 #include "sim/observe/metric_traits.h"

@@ -1,9 +1,9 @@
-/* Advice about rates, about settings of a system, and about rules that belong together. */
+/* Warnings about rates, about settings of a system, and about rules that belong together. */
 #include <string.h>
 
-#include "scenarios/language/advice/look.h"
 #include "scenarios/language/read/inputs.h"
 #include "scenarios/language/systems/translation.h"
+#include "scenarios/language/warnings/look.h"
 
 static const char *const rates[] = {"loss", "duplicate", "lie"};
 
