@@ -8,125 +8,128 @@
 #include "scenarios/language/systems/translation.h"
 
 /* The scenario may not state its version, or may have a model of settings that came later. */
-static const char *needed_version(struct advice_table *t, const struct override *change)
+static const char *needed_version(struct advice_search *search, const struct override *change)
 {
-    const struct scenario *s = t->bench.scenario;
+    const struct scenario *s = search->bench.scenario;
     const struct translation *system = scenario_translation(s);
     const struct setting *setting
         = system != NULL ? setting_called(system, name_in_key(change->key)) : NULL;
     const char *since = setting != NULL ? yaml_text_of(setting->spec, "since") : NULL;
     if (since == NULL || system_compare_versions(stated_version(s), since) >= 0)
         return "";
-    return arena_format(&t->arena, "it needs version %s or later", since);
+    return arena_format(&search->arena, "it needs version %s or later", since);
 }
 
-static const char *new_problems(struct advice_table *t, const struct candidate *candidate,
+static const char *new_problems(struct advice_search *search, const struct candidate *candidate,
                                 const struct candidate *before)
 {
     const char *list = "";
-    for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++) {
-        unsigned column = 0;
-        while (column < t->column_count && !rule_is_new(t, candidate, column, symptom))
-            column++;
+    for (unsigned symptom = 0; symptom < search->bench.symptoms.count; symptom++) {
+        unsigned trial = 0;
+        while (trial < search->trial_count && !rule_is_new(search, candidate, trial, symptom))
+            trial++;
         /* Each table shows the failover. */
-        if (column == t->column_count || symptom == SYMPTOM_SLOW
-            || rule_is_new(t, before, column, symptom))
+        if (trial == search->trial_count || symptom == SYMPTOM_SLOW
+            || rule_is_new(search, before, trial, symptom))
             continue;
-        if (column == COLUMN_RATE) {
-            list = words_join(t, list, "; ", words_of_high_rate(t, candidate));
+        if (trial == TRIAL_RATE) {
+            list = words_join(search, list, "; ", words_of_high_rate(search, candidate));
             continue;
         }
-        const struct phrase runs = count_words(t, candidate, column, symptom);
-        const char *verb = t->bench.symptoms.all[symptom].goal != NULL ? " fails" : "";
-        list = words_join(t, list, "; ",
+        const struct phrase runs = count_words(search, candidate, trial, symptom);
+        const char *verb = search->bench.symptoms.all[symptom].goal != NULL ? " fails" : "";
+        list = words_join(search, list, "; ",
                           symptom == SYMPTOM_RANGE
                               ? "the timeout is outside the usual range"
-                              : arena_format(&t->arena, "%s%s in %s runs",
-                                             finding_words(t, column, symptom), verb, runs.text));
+                              : arena_format(&search->arena, "%s%s in %s runs",
+                                             finding_words(search, trial, symptom), verb,
+                                             runs.text));
     }
     return list;
 }
 
 /* A longer timeout also lengthens the split brain, or the lost writes, that the cluster had. */
-static const char *grown_problems(struct advice_table *t, const struct candidate *candidate,
+static const char *grown_problems(struct advice_search *search, const struct candidate *candidate,
                                   const struct candidate *before)
 {
     const char *list = "";
     uint64_t grown = 0;
-    for (unsigned i = 0; i < t->finding_count; i++) {
-        const struct finding *f = &t->findings[i];
-        const double is = rule_count(t, candidate, f->column, f->symptom).amount;
-        const struct count was = rule_count(t, before, f->column, f->symptom);
+    for (unsigned i = 0; i < search->finding_count; i++) {
+        const struct finding *f = &search->findings[i];
+        const double is = rule_count(search, candidate, f->trial, f->symptom).amount;
+        const struct count was = rule_count(search, before, f->trial, f->symptom);
         const bool is_time = f->symptom == SYMPTOM_SPLIT_BRAIN || f->symptom == SYMPTOM_LOST_WRITES;
         /* A trial lasts longer with a longer timeout, and so does a problem that ends with it. */
         const bool lasts_with_trial = is > (double) candidate->pace.timeout / 1e9 * MARGIN_FACTOR
-                                      && t->columns[f->column].role != ROLE_OWN;
+                                      && search->trials[f->trial].role != ROLE_OWN;
         const bool has_grown = was.failing >= EVIDENCE_RUNS && is > MARGIN_FACTOR * was.amount;
         if (!is_time || lasts_with_trial || !has_grown)
             continue;
         grown |= FINDING_BIT(i);
-        if (!words_repeat(t, grown, i))
-            list = words_join(t, list, "; ",
-                              arena_format(&t->arena, "%s: %s instead of %s",
-                                           finding_words(t, f->column, f->symptom),
+        if (!words_repeat(search, grown, i))
+            list = words_join(search, list, "; ",
+                              arena_format(&search->arena, "%s: %s instead of %s",
+                                           finding_words(search, f->trial, f->symptom),
                                            phrase_estimate(is, ROUND_NEAREST).text,
                                            phrase_estimate(was.amount, ROUND_NEAREST).text));
     }
     return list;
 }
 
-static const char *grown_downtime(struct advice_table *t, const struct candidate *candidate,
+static const char *grown_downtime(struct advice_search *search, const struct candidate *candidate,
                                   const struct candidate *before)
 {
-    const double is = cell_downtime(candidate_cell(candidate, COLUMN_WRITTEN));
-    const double was = cell_downtime(candidate_cell(before, COLUMN_WRITTEN));
-    if (!rule_adds_downtime(t, candidate, before))
+    const double is = result_downtime(candidate_result(candidate, TRIAL_WRITTEN));
+    const double was = result_downtime(candidate_result(before, TRIAL_WRITTEN));
+    if (!rule_adds_downtime(search, candidate, before))
         return "";
-    return arena_format(&t->arena, "the mean %s of a run rises from %s to %s", downtime_label(t),
-                        phrase_estimate(was, ROUND_NEAREST).text,
+    return arena_format(&search->arena, "the mean %s of a run rises from %s to %s",
+                        downtime_label(search), phrase_estimate(was, ROUND_NEAREST).text,
                         phrase_estimate(is, ROUND_NEAREST).text);
 }
 
-static const char *grown_leader_changes(struct advice_table *t, const struct candidate *candidate,
+static const char *grown_leader_changes(struct advice_search *search,
+                                        const struct candidate *candidate,
                                         const struct candidate *before)
 {
-    const double is = cell_leader_changes(candidate_cell(candidate, COLUMN_WRITTEN));
-    const double was = cell_leader_changes(candidate_cell(before, COLUMN_WRITTEN));
-    if (!rule_adds_leader_changes(t, candidate, before))
+    const double is = result_leader_changes(candidate_result(candidate, TRIAL_WRITTEN));
+    const double was = result_leader_changes(candidate_result(before, TRIAL_WRITTEN));
+    if (!rule_adds_leader_changes(search, candidate, before))
         return "";
-    return arena_format(&t->arena, "the mean number of leader changes rises from %s to %s",
+    return arena_format(&search->arena, "the mean number of leader changes rises from %s to %s",
                         phrase_number(was).text, phrase_number(is).text);
 }
 
 /* The table shows each failover, but one that has become far longer must not hide there. It is also
  * what a lower rate costs, even if the scenario has no failure. */
-static const char *grown_failover(struct advice_table *t, const struct candidate *candidate,
+static const char *grown_failover(struct advice_search *search, const struct candidate *candidate,
                                   const struct candidate *before)
 {
     const double is = candidate_failover(candidate), was = candidate_failover(before);
     const bool is_far_longer = is > MUCH * was && is - was > LONG_TIME / 1e9;
     const bool is_price_of_rate
-        = candidate == t->choice && is > COST_FACTOR * was && rates_are_fixed(t);
+        = candidate == search->choice && is > COST_FACTOR * was && rates_are_fixed(search);
     if (!isfinite(is) || !(is_far_longer || is_price_of_rate))
         return "";
-    return arena_format(&t->arena, "a failover takes %s instead of %s",
+    return arena_format(&search->arena, "a failover takes %s instead of %s",
                         phrase_estimate(is, ROUND_NEAREST).text,
                         phrase_estimate(was, ROUND_NEAREST).text);
 }
 
-static const char *lost_margin(struct advice_table *t, const struct candidate *candidate,
+static const char *lost_margin(struct advice_search *search, const struct candidate *candidate,
                                const struct candidate *before)
 {
-    const struct margin margin = rule_margin(t, candidate);
+    const struct margin margin = rule_margin(search, candidate);
     const char *list = "";
     for (const struct finding *f = margin.failures; f < margin.failures + margin.failure_count; f++)
-        if (!fails(t, candidate, COLUMN_WRITTEN, f->symptom)
-            && margin_is_lost(t, candidate, before, f))
-            list = words_join(t, list, "; ", words_of_relapse(t, candidate, f->column, f->symptom));
+        if (!fails(search, candidate, TRIAL_WRITTEN, f->symptom)
+            && margin_is_lost(search, candidate, before, f))
+            list = words_join(search, list, "; ",
+                              words_of_relapse(search, candidate, f->trial, f->symptom));
     return list;
 }
 
-const char *candidate_cost(struct advice_table *t, const struct candidate *candidate,
+const char *candidate_cost(struct advice_search *search, const struct candidate *candidate,
                            const struct candidate *before)
 {
     const char *list = "";
@@ -135,17 +138,19 @@ const char *candidate_cost(struct advice_table *t, const struct candidate *candi
             continue;
         const struct fix *r = &candidate->adjustments[i]->fix;
         if (r->kind == FIX_GROWS)
-            list = words_join(t, list, "; ", arena_format(&t->arena, "it needs %s", r->name));
-        list = words_join(t, list, "; ", r->cost != NULL ? r->cost : "");
+            list = words_join(search, list, "; ",
+                              arena_format(&search->arena, "it needs %s", r->name));
+        list = words_join(search, list, "; ", r->cost != NULL ? r->cost : "");
         for (unsigned k = 0; k < r->changes.count; k++)
-            list = words_join(t, list, "; ", needed_version(t, &r->changes.list[k]));
+            list = words_join(search, list, "; ", needed_version(search, &r->changes.list[k]));
     }
-    if (candidate->pace.timeout < before->pace.timeout && !t->bench.ranges.all[0].is_off)
-        list = words_join(t, list, "; ", table_worded(t, "shorter stalls depose the leader"));
-    list = words_join(t, list, "; ", new_problems(t, candidate, before));
-    list = words_join(t, list, "; ", grown_problems(t, candidate, before));
-    list = words_join(t, list, "; ", grown_failover(t, candidate, before));
-    list = words_join(t, list, "; ", lost_margin(t, candidate, before));
-    list = words_join(t, list, "; ", grown_downtime(t, candidate, before));
-    return words_join(t, list, "; ", grown_leader_changes(t, candidate, before));
+    if (candidate->pace.timeout < before->pace.timeout && !search->bench.ranges.all[0].is_off)
+        list = words_join(search, list, "; ",
+                          system_worded(search, "shorter stalls depose the leader"));
+    list = words_join(search, list, "; ", new_problems(search, candidate, before));
+    list = words_join(search, list, "; ", grown_problems(search, candidate, before));
+    list = words_join(search, list, "; ", grown_failover(search, candidate, before));
+    list = words_join(search, list, "; ", lost_margin(search, candidate, before));
+    list = words_join(search, list, "; ", grown_downtime(search, candidate, before));
+    return words_join(search, list, "; ", grown_leader_changes(search, candidate, before));
 }

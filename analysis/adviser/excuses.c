@@ -1,5 +1,5 @@
 /* Tells the elections that a fault makes necessary from those that settings could avoid. */
-#include "analysis/adviser/cell.h"
+#include "analysis/adviser/result.h"
 
 #include <math.h>
 

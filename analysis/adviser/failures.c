@@ -1,10 +1,10 @@
-/* The standard failures: columns in which one failure replaces the faults of the scenario. */
-#include "analysis/adviser/columns.h"
+/* The standard failures: trials in which one failure replaces the faults of the scenario. */
+#include "analysis/adviser/trials.h"
 
 #include <math.h>
 #include <string.h>
 
-#include "analysis/adviser/testbed/trial.h"
+#include "analysis/adviser/testbed/injection.h"
 #include "analysis/adviser/testbed/work.h"
 #include "analysis/adviser/thresholds.h"
 #include "analysis/base/builder.h"
@@ -13,7 +13,7 @@
 #include "scenarios/language/text/yaml.h"
 #include "sim/assert.h"
 
-#define PLACES_MAX 8u    /* regions, and machines, that get a column */
+#define PLACES_MAX 8u    /* regions, and machines, that get a trial */
 #define AFTER_TIMEOUTS 5 /* a run goes on for so long after its failure */
 
 enum need {
@@ -73,7 +73,8 @@ static sim_ns whole_milliseconds(double time)
     return (sim_ns) ceil(time / MILLISECOND) * MILLISECOND;
 }
 
-bool column_plan_trial(const struct cell_job *job, const char *first, struct trial *trial)
+bool trial_plan_injection(const struct result_job *job, const char *first,
+                          struct injection *injection)
 {
     struct pace *pace = job->pace;
     if (pace->settled == 0
@@ -84,24 +85,26 @@ bool column_plan_trial(const struct cell_job *job, const char *first, struct tri
     const double warm_up = (double) work_warm_up(job->scenario);
     const double election = job->bench->usual_failover * 1e9 - warm_up;
     const double after = fmax(AFTER_TIMEOUTS * timeout, (MUCH + 1) * election) + warm_up;
-    trial->ready = pace->settled + period;
-    trial->at = trial->ready + (first != NULL ? whole_milliseconds(MUCH * timeout) : 0);
-    trial->window = whole_milliseconds(timeout + after) + trial->fault.lasting.min + period;
-    trial->preparation = (struct trial_fault){first, .at = {trial->ready, trial->ready}};
-    trial->fault.at = (struct sim_range){trial->at, trial->at + whole_milliseconds(timeout)};
+    injection->ready = pace->settled + period;
+    injection->at = injection->ready + (first != NULL ? whole_milliseconds(MUCH * timeout) : 0);
+    injection->window = whole_milliseconds(timeout + after) + injection->fault.lasting.min + period;
+    injection->preparation
+        = (struct injection_fault){first, .at = {injection->ready, injection->ready}};
+    injection->fault.at
+        = (struct sim_range){injection->at, injection->at + whole_milliseconds(timeout)};
     return true;
 }
 
-static struct trial_fault fault_of(const struct cell_job *job, const struct column *column)
+static struct injection_fault fault_of(const struct result_job *job, const struct trial *trial)
 {
-    const struct standard_failure *f = column->context;
+    const struct standard_failure *f = trial->context;
     const sim_ns timeout = whole_milliseconds((double) job->pace->timeout);
     struct builder b;
     FILE *out = builder_open(&b, job->bench->arena);
     fputs(f->fault, out);
-    if (column->target != NULL)
-        yaml_write_text(out, column->target);
-    struct trial_fault fault = {.what = builder_close(&b), .lasting = {f->blip, f->blip}};
+    if (trial->target != NULL)
+        yaml_write_text(out, trial->target);
+    struct injection_fault fault = {.what = builder_close(&b), .lasting = {f->blip, f->blip}};
     /* Split brain needs a successor that works. */
     const sim_ns warm_up
         = f->is_idle ? 0 : whole_milliseconds((double) work_warm_up(job->scenario));
@@ -113,7 +116,7 @@ static struct trial_fault fault_of(const struct cell_job *job, const struct colu
 
 /* Aim: the advice does not depend on an absurd timeout. Whichever sensible one replaces it, its
  * failover is as usual as if the user had chosen it. */
-static double usual_failover_of(const struct cell_job *job)
+static double usual_failover_of(const struct result_job *job)
 {
     const struct value_ranges *l = &job->bench->ranges;
     const bool is_replaced = l->count > 0 && l->start != l->all[0].present
@@ -127,51 +130,53 @@ static bool can_lose_store(const struct standard_failure *f, const struct scenar
     return (f->need == HAS_OWN_SERVICE || f == &place_lost) && !assumes_store_outside(s);
 }
 
-static bool has_open_goal(const struct cell_job *job)
+static bool has_open_goal(const struct result_job *job)
 {
     for (unsigned i = 0; i < job->bench->symptoms.goals.count; i++)
-        if (job->cell->counts[SYMPTOM_FIRST_GOAL + i].is_open)
+        if (job->result->counts[SYMPTOM_FIRST_GOAL + i].is_open)
             return true;
     return false;
 }
 
 /* Aim: a goal on the failover sees all of it, also if that waits for TCP. The prognoses of the
  * first runs say how long the next ones must be. */
-static bool run_crash(const struct cell_job *job, struct trial trial, struct counting counting)
+static bool run_crash(const struct result_job *job, struct injection injection,
+                      struct counting counting)
 {
-    trial.window += job->pace->overtime;
-    if (!cell_run_trial(job, &trial, counting))
+    injection.window += job->pace->overtime;
+    if (!result_run_injection(job, &injection, counting))
         return false;
-    const double failover = cell_failover(job->cell);
+    const double failover = result_failover(job->result);
     if (job->pace->overtime > 0 || !has_open_goal(job) || !isfinite(failover))
         return true;
     job->pace->overtime = whole_milliseconds(MUCH * failover * 1e9);
-    trial.window += job->pace->overtime;
-    cell_reset(job->cell, job->bench);
-    return cell_run_trial(job, &trial, counting);
+    injection.window += job->pace->overtime;
+    result_reset(job->result, job->bench);
+    return result_run_injection(job, &injection, counting);
 }
 
-static bool run_failure(const struct cell_job *job, const struct column *column)
+static bool run_failure(const struct result_job *job, const struct trial *trial)
 {
-    const struct standard_failure *f = column->context;
-    const struct cell *cell = job->cell;
+    const struct standard_failure *f = trial->context;
+    const struct trial_result *result = job->result;
     /* Such runs take long, and more of them would say nothing new. */
     const bool always_stays_down
-        = cell->seeds.count > 0 && cell->counts[SYMPTOM_STAYS_DOWN].failing == cell->seeds.count;
+        = result->seeds.count > 0
+          && result->counts[SYMPTOM_STAYS_DOWN].failing == result->seeds.count;
     if (always_stays_down)
         return true;
-    struct trial trial
-        = {.fault = fault_of(job, column), .load = f->is_idle ? LOAD_IDLE : LOAD_SPARSE};
+    struct injection injection
+        = {.fault = fault_of(job, trial), .load = f->is_idle ? LOAD_IDLE : LOAD_SPARSE};
     const struct counting counting = {.has_goals = f == &failures[0],
                                       .slow = f->slow * usual_failover_of(job),
                                       .is_blip = f->blip > 0};
-    if (!column_plan_trial(job, f->first, &trial))
+    if (!trial_plan_injection(job, f->first, &injection))
         return false;
-    const sim_ns noticed = trial.fault.at.max - trial.at + trial_silence(job->scenario);
-    if (can_lose_store(f, job->scenario) && trial.window < noticed)
-        trial.window = noticed;
-    return counting.has_goals ? run_crash(job, trial, counting)
-                              : cell_run_trial(job, &trial, counting);
+    const sim_ns noticed = injection.fault.at.max - injection.at + injection_silence(job->scenario);
+    if (can_lose_store(f, job->scenario) && injection.window < noticed)
+        injection.window = noticed;
+    return counting.has_goals ? run_crash(job, injection, counting)
+                              : result_run_injection(job, &injection, counting);
 }
 
 /* ---- The list -------------------------------------------------------------------------------- */
@@ -212,7 +217,7 @@ static bool has_member(const struct scenario *s, const struct region *place)
     return place->count > 0 && place->nodes[0] < scenario_first_members(s);
 }
 
-static void add_places(struct column *columns, unsigned *count, const struct bench *bench,
+static void add_places(struct trial *trials, unsigned *count, const struct bench *bench,
                        bool are_regions)
 {
     const struct scenario *s = bench->scenario;
@@ -220,50 +225,49 @@ static void add_places(struct column *columns, unsigned *count, const struct ben
     const uint32_t place_count = are_regions ? s->region_count : s->host_count;
     /* A cluster in one region accepts its loss. */
     for (uint32_t i = 0; i < place_count && i < PLACES_MAX && place_count > are_regions; i++)
-        columns[(*count)++]
-            = (struct column){arena_format(bench->arena, "%s lost", places[i].name),
-                              ROLE_STANDARD,
-                              PART_FAILURES,
-                              run_failure,
-                              &place_lost,
-                              places[i].name,
-                              .is_site = are_regions,
-                              .is_crash = !are_regions && has_member(s, &places[i])};
+        trials[(*count)++] = (struct trial){arena_format(bench->arena, "%s lost", places[i].name),
+                                            ROLE_STANDARD,
+                                            PART_FAILURES,
+                                            run_failure,
+                                            &place_lost,
+                                            places[i].name,
+                                            .is_site = are_regions,
+                                            .is_crash = !are_regions && has_member(s, &places[i])};
 }
 
-void columns_add_failures(struct column columns[COLUMNS_MAX], unsigned *count,
-                          const struct bench *bench)
+void trials_add_failures(struct trial trials[TRIALS_MAX], unsigned *count,
+                         const struct bench *bench)
 {
     for (const struct standard_failure *f = failures; f < failures + sizeof failures / sizeof *f;
          f++)
         if (has(bench->scenario, f->need))
-            columns[(*count)++] = (struct column){worded(bench, f->name),
-                                                  f->is_remark ? ROLE_REMARK : ROLE_STANDARD,
-                                                  f == failures ? PART_CRASH : PART_FAILURES,
-                                                  run_failure,
-                                                  f,
-                                                  .is_double = f->first != NULL,
-                                                  .is_crash = f == failures,
-                                                  .is_idle = f->is_idle,
-                                                  .is_blip = f->blip > 0};
-    add_places(columns, count, bench, true);
-    add_places(columns, count, bench, false);
-    sim_assert(*count < COLUMNS_MAX);
+            trials[(*count)++] = (struct trial){worded(bench, f->name),
+                                                f->is_remark ? ROLE_REMARK : ROLE_STANDARD,
+                                                f == failures ? PART_CRASH : PART_FAILURES,
+                                                run_failure,
+                                                f,
+                                                .is_double = f->first != NULL,
+                                                .is_crash = f == failures,
+                                                .is_idle = f->is_idle,
+                                                .is_blip = f->blip > 0};
+    add_places(trials, count, bench, true);
+    add_places(trials, count, bench, false);
+    sim_assert(*count < TRIALS_MAX);
 }
 
-const char *column_fault(const struct column *column)
+const char *trial_fault(const struct trial *trial)
 {
-    const struct standard_failure *f = column->context;
-    return column->measure == run_failure ? f->fault : "";
+    const struct standard_failure *f = trial->context;
+    return trial->measure == run_failure ? f->fault : "";
 }
 
-bool column_tries_case(const struct column *column, const struct failure_case *c)
+bool trial_tries_case(const struct trial *trial, const struct failure_case *c)
 {
-    if (column->measure != run_failure)
+    if (trial->measure != run_failure)
         return false;
-    const struct standard_failure *f = column->context;
+    const struct standard_failure *f = trial->context;
     if (f != &place_lost)
         return (f->cases & CASE_BIT(c->kind)) != 0;
-    return c->kind == (column->is_site ? CASE_REGION : CASE_MACHINE) && c->first.group != NULL
-           && strcmp(c->first.group->name, column->target) == 0;
+    return c->kind == (trial->is_site ? CASE_REGION : CASE_MACHINE) && c->first.group != NULL
+           && strcmp(c->first.group->name, trial->target) == 0;
 }

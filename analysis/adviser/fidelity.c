@@ -7,17 +7,17 @@
 #include "analysis/record/observed.h"
 #include "sim/assert.h"
 
-static const struct observed *logs_of(const struct advice_table *t)
+static const struct observed *logs_of(const struct advice_search *search)
 {
-    return &scenario_provenance(t->bench.scenario)->observed;
+    return &scenario_provenance(search->bench.scenario)->observed;
 }
 
-static void write_differences(FILE *out, const struct advice_table *t)
+static void write_differences(FILE *out, const struct advice_search *search)
 {
-    const struct wording *words = &t->bench.scenario->wording;
-    const struct observed *logs = logs_of(t);
+    const struct wording *words = &search->bench.scenario->wording;
+    const struct observed *logs = logs_of(search);
     const struct problem_sizes mean
-        = problem_sizes_of(&candidate_cell(t->present, COLUMN_WRITTEN)->problems);
+        = problem_sizes_of(&candidate_result(search->present, TRIAL_WRITTEN)->problems);
     wording_print(out, words, "leader changes: %s instead of %u",
                   phrase_number(mean.of[PROBLEM_LEADER_CHANGES]).text, logs->changes);
     if (logs->no_leader > 0)
@@ -53,44 +53,44 @@ static void write_direction(FILE *out, const struct candidate *candidate)
     }
 }
 
-static void write_guess(FILE *out, const struct advice_table *t)
+static void write_guess(FILE *out, const struct advice_search *search)
 {
-    const char *unexplained = logs_of(t)->unexplained;
+    const char *unexplained = logs_of(search)->unexplained;
     const bool lacks_settings
-        = change_rests_on_guess(t->bench.scenario, &t->bench.ranges.space, NULL, false);
+        = change_rests_on_guess(search->bench.scenario, &search->bench.ranges.space, NULL, false);
     const bool is_unexplained = unexplained != NULL && !lacks_settings;
     if (is_unexplained)
         fprintf(out, "%s So Conclave recommends no value", unexplained);
     else
         fputs("the present settings are only assumed, so Conclave recommends no value", out);
-    if (!is_unexplained && !t->is_for_document)
+    if (!is_unexplained && !search->is_for_document)
         fprintf(out, " until you give their configuration to `conclave %s`",
-                logs_of(t)->has_changes ? "logs --config" : "import");
-    if (t->withheld != NULL)
-        write_direction(out, t->withheld);
+                logs_of(search)->has_changes ? "logs --config" : "import");
+    if (search->withheld != NULL)
+        write_direction(out, search->withheld);
 }
 
-static void write_fidelity(FILE *out, const struct advice_table *t)
+static void write_fidelity(FILE *out, const struct advice_search *search)
 {
-    const struct observed *logs = logs_of(t);
-    switch (t->fidelity) {
+    const struct observed *logs = logs_of(search);
+    switch (search->fidelity) {
     case FIDELITY_FULL:
         return;
     case FIDELITY_OTHER_COUNTS:
         fputs("this scenario has the same kind of problem as your logs, but other counts (", out);
-        write_differences(out, t);
+        write_differences(out, search);
         fputs("), so the gain can differ", out);
         return;
     case FIDELITY_ASSUMED:
-        write_guess(out, t);
+        write_guess(out, search);
         return;
     case FIDELITY_OTHER_KINDS:
         fputs("this scenario does not reproduce your logs (", out);
-        write_differences(out, t);
+        write_differences(out, search);
         fputs("), so Conclave recommends no value", out);
         return;
     case FIDELITY_OTHER_ENDING:
-        wording_put(out, &t->bench.scenario->wording,
+        wording_put(out, &search->bench.scenario->wording,
                     "this scenario does not reproduce your logs: they end without a known "
                     "leader, and its runs end with one. So Conclave recommends no value");
         return;
@@ -107,9 +107,9 @@ static void write_fidelity(FILE *out, const struct advice_table *t)
     sim_unreachable();
 }
 
-const char *fidelity_words(struct advice_table *t)
+const char *fidelity_words(struct advice_search *search)
 {
     struct builder b;
-    write_fidelity(builder_open(&b, &t->arena), t);
+    write_fidelity(builder_open(&b, &search->arena), search);
     return builder_close(&b);
 }

@@ -161,26 +161,26 @@ void listed_nodes_complete(const void *context, struct scenario *scenario)
     (void) complete(bench->scenario, scenario, bench->arena);
 }
 
-static bool needs_control(const struct advice_table *t, const struct candidate *candidate)
+static bool needs_control(const struct advice_search *search, const struct candidate *candidate)
 {
     struct arena arena = {0};
-    struct scenario *s = change_apply(t->bench.scenario, &candidate->changes);
-    const bool needs = s != NULL && complete(t->bench.scenario, s, &arena);
+    struct scenario *s = change_apply(search->bench.scenario, &candidate->changes);
+    const bool needs = s != NULL && complete(search->bench.scenario, s, &arena);
     scenario_free(s);
     arena_free(&arena);
     return needs;
 }
 
-bool listed_nodes_fill(struct advice_table *t, struct candidate *candidate, unsigned column,
+bool listed_nodes_fill(struct advice_search *search, struct candidate *candidate, unsigned trial,
                        enum depth depth, struct failure *failure)
 {
     struct candidate **control = &candidate->controls[CONTROL_LISTS];
-    if (*control == NULL && needs_control(t, candidate)) {
-        /* It has the same changes, so it must stand behind the candidate in the table. */
-        *control = arena_take(&t->arena, sizeof **control);
+    if (*control == NULL && needs_control(search, candidate)) {
+        /* It has the same changes, so it must stand behind the candidate in the search. */
+        *control = arena_take(&search->arena, sizeof **control);
         **control = (struct candidate){
             .changes = candidate->changes, .completes_lists = true, .next = candidate->next};
         candidate->next = *control;
     }
-    return *control == NULL || table_fill(t, *control, column, depth, failure);
+    return *control == NULL || search_fill(search, *control, trial, depth, failure);
 }

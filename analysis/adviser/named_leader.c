@@ -65,16 +65,17 @@ static bool is_among(const struct named_fault *list, unsigned count, const char 
 
 /* A name stands for the role that it has at its first fault. Later, the same machine fails again,
  * and it is a fix to keep the leader away from it. */
-static unsigned list_named(struct advice_table *t, const struct yaml *faults,
+static unsigned list_named(struct advice_search *search, const struct yaml *faults,
                            struct named_fault list[FAULT_BITS])
 {
-    const struct scenario *s = t->bench.scenario;
+    const struct scenario *s = search->bench.scenario;
     unsigned count = 0;
     for (unsigned i = 0; faults != NULL && i < faults->count && i < FAULT_BITS; i++) {
         const struct yaml *entry = faults->entries[i].value;
-        const node_id leader = cell_leader_at(candidate_cell(t->present, COLUMN_WRITTEN), i);
-        const bool is_of_region = !has_name(entry, name_of(s, leader, false, &t->arena));
-        const char *name = name_of(s, leader, is_of_region, &t->arena);
+        const node_id leader
+            = result_leader_at(candidate_result(search->present, TRIAL_WRITTEN), i);
+        const bool is_of_region = !has_name(entry, name_of(s, leader, false, &search->arena));
+        const char *name = name_of(s, leader, is_of_region, &search->arena);
         if (*name != '\0' && has_name(entry, name) && !is_among(list, count, name))
             list[count++] = (struct named_fault){i, name, is_of_region};
     }
@@ -82,47 +83,48 @@ static unsigned list_named(struct advice_table *t, const struct yaml *faults,
 }
 
 /* Each exchange can change who leads at the next fault, so the control runs after each one. */
-static bool find_control(struct advice_table *t, struct candidate *candidate,
+static bool find_control(struct advice_search *search, struct candidate *candidate,
                          struct failure *failure)
 {
-    const struct yaml *written = yaml_find(scenario_tree(t->bench.scenario), "faults", NULL);
+    const struct yaml *written = yaml_find(scenario_tree(search->bench.scenario), "faults", NULL);
     struct named_fault list[FAULT_BITS];
-    const unsigned count = list_named(t, written, list);
+    const unsigned count = list_named(search, written, list);
     if (count == 0)
         return true;
     struct builder text;
-    yaml_write(builder_open(&text, &t->arena), written);
+    yaml_write(builder_open(&text, &search->arena), written);
     const char *faults = builder_close(&text);
     struct candidate *control = candidate;
     for (unsigned i = 0; i < count; i++) {
         const node_id leader
-            = cell_leader_at(candidate_cell(control, COLUMN_WRITTEN), list[i].entry);
-        struct scenario *s = change_apply(t->bench.scenario, &candidate->changes);
+            = result_leader_at(candidate_result(control, TRIAL_WRITTEN), list[i].entry);
+        struct scenario *s = change_apply(search->bench.scenario, &candidate->changes);
         const char *named = list[i].name,
-                   *own = name_of(s, leader, list[i].is_of_region, &t->arena);
+                   *own = name_of(s, leader, list[i].is_of_region, &search->arena);
         scenario_free(s);
         if (*own == '\0' || is_among(list, i + 1, own))
             continue;
-        faults = exchanged(faults, named, own, &t->arena);
+        faults = exchanged(faults, named, own, &search->arena);
         for (unsigned k = i; k < count; k++)
-            list[k].name = exchanged(list[k].name, named, own, &t->arena);
-        control = candidate_altered(t, candidate, &(struct fix_changes){{{"faults", faults}}, 1});
+            list[k].name = exchanged(list[k].name, named, own, &search->arena);
+        control
+            = candidate_altered(search, candidate, &(struct fix_changes){{{"faults", faults}}, 1});
         candidate->controls[CONTROL_LEADER] = control;
-        if (!table_fill(t, control, COLUMN_WRITTEN, DEPTH_GLANCE, failure))
+        if (!search_fill(search, control, TRIAL_WRITTEN, DEPTH_GLANCE, failure))
             return false;
     }
     return true;
 }
 
-bool named_leader_fill(struct advice_table *t, struct candidate *candidate, unsigned column,
+bool named_leader_fill(struct advice_search *search, struct candidate *candidate, unsigned trial,
                        enum depth depth, struct failure *failure)
 {
     struct candidate *const *control = &candidate->controls[CONTROL_LEADER];
-    if (!column_varies_scenario(&t->columns[column]))
+    if (!trial_varies_scenario(&search->trials[trial]))
         return true;
-    if (*control == NULL && !find_control(t, candidate, failure))
+    if (*control == NULL && !find_control(search, candidate, failure))
         return false;
     struct candidate *tested = *control != NULL ? *control : candidate;
-    return table_fill(t, tested, column, depth, failure)
-           && listed_nodes_fill(t, tested, column, depth, failure);
+    return search_fill(search, tested, trial, depth, failure)
+           && listed_nodes_fill(search, tested, trial, depth, failure);
 }

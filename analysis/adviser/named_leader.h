@@ -3,11 +3,11 @@
 #ifndef CONCLAVE_ADVISER_NAMED_LEADER_H
 #define CONCLAVE_ADVISER_NAMED_LEADER_H
 
-#include "analysis/adviser/table.h"
+#include "analysis/adviser/search.h"
 
-/* Gives the candidate CONTROL_LEADER if it needs that, and fills this cell of the control. Then
+/* Gives the candidate CONTROL_LEADER if it needs that, and fills this result of the control. Then
  * does the same for CONTROL_LISTS, so that both apply at once. False: *failure says why. */
-bool named_leader_fill(struct advice_table *table, struct candidate *candidate, unsigned column,
+bool named_leader_fill(struct advice_search *search, struct candidate *candidate, unsigned trial,
                        enum depth depth, struct failure *failure);
 
 #endif

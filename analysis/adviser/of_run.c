@@ -17,10 +17,10 @@
 #include "sim/assert.h"
 
 #define UNMARKED_REST 0.1   /* of the elections may remain with a fix, if the run has no mark */
-#define CRASH_PROBE "crash" /* the name of COLUMN_CRASH in JSON */
+#define CRASH_PROBE "crash" /* the name of TRIAL_CRASH in JSON */
 
 struct run_advice {
-    bool has_table;  /* false: the run has no problem, or there is nothing to change */
+    bool has_search; /* false: the run has no problem, or there is nothing to change */
     bool is_brief;   /* a program is slow, so its search gets only one share of the budget */
     bool is_drawn;   /* nothing was searched, because the settings differ from seed to seed */
     bool fails_goal; /* the run does */
@@ -28,7 +28,7 @@ struct run_advice {
     bool is_too_large;       /* nothing was searched, because the budget allows no run */
     enum problem_topic mark; /* the run's worst one; TOPIC_COUNT: it has none */
     struct budget budget;
-    struct advice_table table;
+    struct advice_search search;
     struct crash crash_now, crash_of_choice;
 };
 
@@ -43,17 +43,17 @@ static const char *const topic_metrics[TOPIC_COUNT + 1]
        [TOPIC_LEADER_CHANGES] = "elections",
        [TOPIC_COUNT] = "elections"};
 
-/* ---- The table ------------------------------------------------------------------------------- */
+/* ---- The search ------------------------------------------------------------------------------ */
 
 /* The advice stands without this value, so a scenario that cannot run the trials is no failure. */
 static bool measure_crash(struct run_advice *a, struct candidate *candidate, struct crash *crash,
                           struct failure *failure)
 {
-    struct scenario *s = change_require(a->table.bench.scenario, &candidate->changes, failure);
+    struct scenario *s = change_require(a->search.bench.scenario, &candidate->changes, failure);
     if (s == NULL)
         return false;
     struct testbed testbed;
-    const bool good = testbed_open(&testbed, s, a->table.bench.jobs, &a->budget, failure)
+    const bool good = testbed_open(&testbed, s, a->search.bench.jobs, &a->budget, failure)
                       && crash_measure(&testbed, crash, failure);
     testbed_close(&testbed);
     scenario_free(s);
@@ -66,13 +66,13 @@ static bool measure_crash(struct run_advice *a, struct candidate *candidate, str
 /* Only the candidates whose outage is printed get a sample. */
 static bool measure_crashes(struct run_advice *a, struct failure *failure)
 {
-    struct advice_table *t = &a->table;
-    const bool has_choice = t->choice != t->present;
-    if (!has_choice && rule_count(t, t->present, COLUMN_CRASH, SYMPTOM_SLOW).failing == 0)
+    struct advice_search *search = &a->search;
+    const bool has_choice = search->choice != search->present;
+    if (!has_choice && rule_count(search, search->present, TRIAL_CRASH, SYMPTOM_SLOW).failing == 0)
         return true;
     a->budget.kept = 0;
-    return measure_crash(a, t->present, &a->crash_now, failure)
-           && (!has_choice || measure_crash(a, t->choice, &a->crash_of_choice, failure));
+    return measure_crash(a, search->present, &a->crash_now, failure)
+           && (!has_choice || measure_crash(a, search->choice, &a->crash_of_choice, failure));
 }
 
 static bool find(struct run_advice *a, const struct scenario *s, const struct goal_options *goals,
@@ -80,7 +80,7 @@ static bool find(struct run_advice *a, const struct scenario *s, const struct go
 {
     const struct plugin_origin *origin = plugin_origin_of(s);
     const bool is_scripted = s->step_count > 0 || s->campaigns == CAMPAIGNS_MANUAL;
-    /* Each run of a server takes seconds, and a table needs hundreds. */
+    /* Each run of a server takes seconds, and a search needs hundreds. */
     const bool is_server = origin != NULL && origin->is_server;
     if (is_scripted || is_server)
         return true;
@@ -91,14 +91,15 @@ static bool find(struct run_advice *a, const struct scenario *s, const struct go
     a->is_brief = origin != NULL && origin->program != NULL;
     a->budget.kept = a->budget.total / KEPT_SHARES * (a->is_brief ? KEPT_SHARES - 1 : 1);
     /* The advice need not prove that the rate passes if the run is about something else. */
-    const struct table_request request
+    const struct search_request request
         = {s, &a->budget, *goals, .only_looks_at_rate = !a->has_false_failover};
-    if (!table_open(&a->table, &request, failure)
-        || !table_is_too_large(&a->table, &a->is_too_large, failure))
+    if (!search_open(&a->search, &request, failure)
+        || !search_is_too_large(&a->search, &a->is_too_large, failure))
         return false;
-    a->has_table = !a->is_too_large && a->table.adjustment_count + a->table.bench.ranges.count > 0;
-    return !a->has_table
-           || ((table_choose(&a->table, failure) && table_sample_margins(&a->table, failure))
+    a->has_search
+        = !a->is_too_large && a->search.adjustment_count + a->search.bench.ranges.count > 0;
+    return !a->has_search
+           || ((search_choose(&a->search, failure) && search_sample_margins(&a->search, failure))
                && measure_crashes(a, failure));
 }
 
@@ -160,20 +161,20 @@ void run_advice_close(struct run_advice *a)
 {
     if (a == NULL)
         return;
-    table_close(&a->table);
+    search_close(&a->search);
     free(a);
 }
 
 /* The candidate that the advice names; or NULL. */
 static const struct candidate *run_advice_candidate(const struct run_advice *a)
 {
-    return a->has_table && a->table.choice != a->table.present ? a->table.choice : NULL;
+    return a->has_search && a->search.choice != a->search.present ? a->search.choice : NULL;
 }
 
 struct scenario *run_advice_apply(struct run_advice *a)
 {
     const struct candidate *candidate = run_advice_candidate(a);
-    return candidate != NULL ? change_apply(a->table.bench.scenario, &candidate->changes) : NULL;
+    return candidate != NULL ? change_apply(a->search.bench.scenario, &candidate->changes) : NULL;
 }
 
 /* Whether the run's problem is a false failover, and their rate is too high. */
@@ -181,47 +182,47 @@ static bool is_about_rate(const struct run_advice *a)
 {
     const bool is_harmless
         = a->mark == TOPIC_COUNT || a->mark == TOPIC_LEADER_CHANGES || a->mark == TOPIC_DOWNTIME;
-    const bool is_everyday = a->mark == TOPIC_SPLIT_BRAIN && a->table.everyday_problems != 0;
+    const bool is_everyday = a->mark == TOPIC_SPLIT_BRAIN && a->search.everyday_problems != 0;
     return a->has_false_failover && (is_harmless || is_everyday)
-           && candidate_fails_rate(&a->table, a->table.present);
+           && candidate_fails_rate(&a->search, a->search.present);
 }
 
 /* Whether the run's mark is too rare in other runs to be a finding. */
 static bool has_rare_mark(const struct run_advice *a)
 {
-    const struct cell *cell = candidate_cell(a->table.present, COLUMN_WRITTEN);
-    return a->mark != TOPIC_COUNT && !is_about_rate(a) && cell->problems.runs > 0
-           && (double) cell->marks[a->mark] <= NOISE_SHARE * (double) cell->problems.runs;
+    const struct trial_result *result = candidate_result(a->search.present, TRIAL_WRITTEN);
+    return a->mark != TOPIC_COUNT && !is_about_rate(a) && result->problems.runs > 0
+           && (double) result->marks[a->mark] <= NOISE_SHARE * (double) result->problems.runs;
 }
 
 /* Whether the advice cannot be about the problem that the explanation begins with. */
 static bool misses_problem_of_run(const struct run_advice *a)
 {
-    return has_rare_mark(a) && (!a->fails_goal || a->table.verdict == ADVICE_KEEP);
+    return has_rare_mark(a) && (!a->fails_goal || a->search.verdict == ADVICE_KEEP);
 }
 
-static double mean_of(const struct cell *cell, const char *metric)
+static double mean_of(const struct trial_result *result, const char *metric)
 {
-    return cell_mean(cell, &metric_infos[metric_find(metric, strlen(metric))]);
+    return result_mean(result, &metric_infos[metric_find(metric, strlen(metric))]);
 }
 
-static bool has_goal_that(enum goal_state state, const struct advice_table *t,
+static bool has_goal_that(enum goal_state state, const struct advice_search *search,
                           const struct candidate *candidate)
 {
-    unsigned column;
-    for (unsigned i = 0; i < t->bench.symptoms.goals.count; i++)
-        if (rule_goal_result(t, candidate, i, &column).state == state
-            && !rule_expects_problem(t, SYMPTOM_FIRST_GOAL + i))
+    unsigned trial;
+    for (unsigned i = 0; i < search->bench.symptoms.goals.count; i++)
+        if (rule_goal_result(search, candidate, i, &trial).state == state
+            && !rule_expects_problem(search, SYMPTOM_FIRST_GOAL + i))
             return true;
     return false;
 }
 
 static bool removes_problem_of_run(const struct run_advice *a)
 {
-    const struct cell *with = candidate_cell(a->table.choice, COLUMN_WRITTEN);
-    const struct cell *now = candidate_cell(a->table.present, COLUMN_WRITTEN);
+    const struct trial_result *with = candidate_result(a->search.choice, TRIAL_WRITTEN);
+    const struct trial_result *now = candidate_result(a->search.present, TRIAL_WRITTEN);
     if (is_about_rate(a))
-        return candidate_has_ruling(&a->table, a->table.choice, RATE_PASSES);
+        return candidate_has_ruling(&a->search, a->search.choice, RATE_PASSES);
     if (a->mark != TOPIC_COUNT)
         return with->marks[a->mark] == 0 && !has_rare_mark(a);
     return mean_of(with, "elections") <= UNMARKED_REST * mean_of(now, "elections");
@@ -229,84 +230,86 @@ static bool removes_problem_of_run(const struct run_advice *a)
 
 /* ---- Text ------------------------------------------------------------------------------------ */
 
-static void add_grid(struct advice_lines *lines, struct advice_table *t)
+static void add_grid(struct advice_lines *lines, struct advice_search *search)
 {
-    struct candidate *const candidates[] = {t->present, t->choice};
-    struct value_line failover = {.label = crash_outage_label(t)};
+    struct candidate *const candidates[] = {search->present, search->choice};
+    struct value_line failover = {.label = crash_outage_label(search)};
     for (unsigned i = 0; i < 2; i++)
         failover.cells[i] = crash_median_phrase(candidates[i]->crash);
-    advice_add_grid(lines, t, candidates, 2, &failover, 1);
+    advice_add_grid(lines, search, candidates, 2, &failover, 1);
 }
 
 static const char *rarity_words(struct run_advice *a)
 {
-    const struct cell *cell = candidate_cell(a->table.present, COLUMN_WRITTEN);
-    return arena_format(&a->table.arena,
+    const struct trial_result *result = candidate_result(a->search.present, TRIAL_WRITTEN);
+    return arena_format(&a->search.arena,
                         "%" PRIu64 " of %" PRIu64 " runs have this problem, too few to test a fix",
-                        cell->marks[a->mark], cell->problems.runs);
+                        result->marks[a->mark], result->problems.runs);
 }
 
 /* A change can remove each finding, and yet leave a part of the run's own problem. */
 static void add_rest(struct advice_lines *lines, struct run_advice *a)
 {
-    struct advice_table *t = &a->table;
+    struct advice_search *search = &a->search;
     bool is_named = false;
     for (unsigned i = 0; i < lines->count; i++)
         is_named |= lines->all[i].label == LABELLED_REMAINS;
-    if (is_named || has_goal_that(GOAL_FAILS, t, t->present) || removes_problem_of_run(a))
+    if (is_named || has_goal_that(GOAL_FAILS, search, search->present) || removes_problem_of_run(a))
         return;
-    const struct cell *with = candidate_cell(t->choice, COLUMN_WRITTEN);
-    const struct cell *now = candidate_cell(t->present, COLUMN_WRITTEN);
+    const struct trial_result *with = candidate_result(search->choice, TRIAL_WRITTEN);
+    const struct trial_result *now = candidate_result(search->present, TRIAL_WRITTEN);
     if (a->mark == TOPIC_COUNT)
         advice_add_line(lines, LABELLED_REMAINS,
-                        arena_format(&t->arena, "elections, %.1f per run instead of %.1f",
+                        arena_format(&search->arena, "elections, %.1f per run instead of %.1f",
                                      mean_of(with, "elections"), mean_of(now, "elections")));
     else if (with->marks[a->mark] > 0)
-        advice_add_line(lines, LABELLED_REMAINS, advice_mark_words(t, a->mark));
+        advice_add_line(lines, LABELLED_REMAINS, advice_mark_words(search, a->mark));
 }
 
 /* If not, the advice is about another problem than the explanation above it, and must name it. */
-static bool is_about_scenario(const struct advice_table *t)
+static bool is_about_scenario(const struct advice_search *search)
 {
-    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
-        if (f->standing == STANDING_ASKED && f->column == COLUMN_WRITTEN)
+    for (const struct finding *f = search->findings; f < search->findings + search->finding_count;
+         f++)
+        if (f->standing == STANDING_ASKED && f->trial == TRIAL_WRITTEN)
             return true;
     return false;
 }
 
 static struct advice_lines lines_of(struct run_advice *a, bool has_grid)
 {
-    struct advice_table *t = &a->table;
-    const struct scenario *s = t->bench.scenario;
+    struct advice_search *search = &a->search;
+    const struct scenario *s = search->bench.scenario;
     struct advice_lines lines = {.is_brief = true};
-    sim_assert(a->has_table);
+    sim_assert(a->has_search);
     if (misses_problem_of_run(a))
         advice_add_line(&lines, LABELLED_UNSURE, rarity_words(a));
-    else if (t->verdict == ADVICE_KEEP && a->fails_goal)
+    else if (search->verdict == ADVICE_KEEP && a->fails_goal)
         advice_add_line(&lines, LABELLED_UNSURE, "too few other runs fail this goal to test a fix");
     /* Without a table, only that line has the rate. */
-    const bool is_about_run = is_about_rate(a) ? has_grid && t->choice != t->present
-                                               : is_about_scenario(t) && !misses_problem_of_run(a);
+    const bool is_about_run = is_about_rate(a)
+                                  ? has_grid && search->choice != search->present
+                                  : is_about_scenario(search) && !misses_problem_of_run(a);
     const unsigned first = lines.count;
-    if (t->verdict == ADVICE_KEEP ? lines.count == 0 : !is_about_run)
-        advice_add_verdict(&lines, t);
+    if (search->verdict == ADVICE_KEEP ? lines.count == 0 : !is_about_run)
+        advice_add_verdict(&lines, search);
     /* On the screen, the explanation above has the line `Problem`. */
     for (unsigned i = first; has_grid && i < lines.count; i++)
         if (lines.all[i].label == LABELLED_PROBLEM)
             lines.all[i].label = LABELLED_OTHER_PROBLEM;
-    advice_add_fix(&lines, t);
+    advice_add_fix(&lines, search);
     if (has_grid && run_advice_candidate(a) != NULL)
-        add_grid(&lines, t);
-    if (t->verdict != ADVICE_KEEP)
-        advice_add_caveats(&lines, t);
-    if (t->verdict == ADVICE_CHANGE)
+        add_grid(&lines, search);
+    if (search->verdict != ADVICE_KEEP)
+        advice_add_caveats(&lines, search);
+    if (search->verdict == ADVICE_CHANGE)
         add_rest(&lines, a);
     if (budget_left_out(&a->budget, PART_FIXES))
         advice_add_line(&lines, LABELLED_UNTRIED,
                         a->is_brief ? "`conclave tune` tries more changes"
                                     : "`conclave tune --budget 10d` tries more changes");
     if (has_grid && s->hiccup_count > 0
-        && !candidate_has_depth(t->choice, COLUMN_RATE, DEPTH_SAMPLE))
+        && !candidate_has_depth(search->choice, TRIAL_RATE, DEPTH_SAMPLE))
         advice_add_line(&lines, LABELLED_UNTRIED, "rare stalls; `conclave tune` tests them");
     if (has_grid && s->machines != NULL)
         advice_add_line(&lines, LABELLED_UNTRIED, "slow leaders; `conclave tune` tests them");
@@ -316,7 +319,7 @@ static struct advice_lines lines_of(struct run_advice *a, bool has_grid)
 void run_advice_print(FILE *out, struct run_advice *a)
 {
     struct advice_lines lines = {.is_brief = true};
-    if (a->has_table)
+    if (a->has_search)
         lines = lines_of(a, true);
     else if (a->is_drawn)
         advice_add_line(&lines, LABELLED_UNTRIED,
@@ -337,7 +340,7 @@ void run_advice_print_tests(FILE *out, struct run_advice *a)
     struct advice_lines lines = {.is_brief = false};
     if (run_advice_candidate(a) == NULL)
         return;
-    add_grid(&lines, &a->table);
+    add_grid(&lines, &a->search);
     fputs("\nStress tests\n", out);
     grid_write_text(out, &lines.grid, text_columns());
 }
@@ -345,16 +348,16 @@ void run_advice_print_tests(FILE *out, struct run_advice *a)
 const char *run_advice_options(struct run_advice *a)
 {
     const struct candidate *candidate = run_advice_candidate(a);
-    return candidate != NULL ? changes_options(&a->table, &candidate->changes) : NULL;
+    return candidate != NULL ? changes_options(&a->search, &candidate->changes) : NULL;
 }
 
 const char *run_advice_sentences(struct run_advice *a)
 {
-    if (!a->has_table || a->table.verdict == ADVICE_KEEP)
+    if (!a->has_search || a->search.verdict == ADVICE_KEEP)
         return NULL;
-    a->table.is_for_document = true;
+    a->search.is_for_document = true;
     const struct advice_lines lines = lines_of(a, false);
-    return advice_sentences(&a->table, &lines, 0, lines.count, " ");
+    return advice_sentences(&a->search, &lines, 0, lines.count, " ");
 }
 
 /* ---- JSON ------------------------------------------------------------------------------------ */
@@ -362,10 +365,11 @@ const char *run_advice_sentences(struct run_advice *a)
 /* The goal that a run without a mark fails, and other runs too; or NULL. */
 static const struct finding *unmarked_goal(const struct run_advice *a)
 {
-    const struct advice_table *t = &a->table;
-    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
-        if (a->mark == TOPIC_COUNT && a->fails_goal && f->column == COLUMN_WRITTEN
-            && symptom_of(t, f)->goal != NULL)
+    const struct advice_search *search = &a->search;
+    for (const struct finding *f = search->findings; f < search->findings + search->finding_count;
+         f++)
+        if (a->mark == TOPIC_COUNT && a->fails_goal && f->trial == TRIAL_WRITTEN
+            && symptom_of(search, f)->goal != NULL)
             return f;
     return NULL;
 }
@@ -381,7 +385,7 @@ static const char *metric_of_problem(const struct run_advice *a)
            [PROBLEM_LEADER_CHANGES] = TOPIC_LEADER_CHANGES,
            [PROBLEM_COUNT] = TOPIC_COUNT};
     const struct finding *goal = unmarked_goal(a);
-    return topic_metrics[goal != NULL ? topics[symptom_of(&a->table, goal)->problem] : a->mark];
+    return topic_metrics[goal != NULL ? topics[symptom_of(&a->search, goal)->problem] : a->mark];
 }
 
 static void put_seeds(struct json *j, struct seeds seeds)
@@ -391,22 +395,23 @@ static void put_seeds(struct json *j, struct seeds seeds)
     json_text(j, "seeds", seeds.count > 0 ? text.text : NULL);
 }
 
-static void put_value(struct json *j, struct advice_table *t, const struct candidate *candidate,
-                      unsigned column, const char *metric)
+static void put_value(struct json *j, struct advice_search *search,
+                      const struct candidate *candidate, unsigned trial, const char *metric)
 {
-    const struct cell *cell = candidate_cell(candidate, column);
-    const double mean = mean_of(cell, metric);
-    const bool is_finished = column != COLUMN_CRASH || isfinite(cell_failover(cell));
+    const struct trial_result *result = candidate_result(candidate, trial);
+    const double mean = mean_of(result, metric);
+    const bool is_finished = trial != TRIAL_CRASH || isfinite(result_failover(result));
     json_begin(j, NULL, '{');
     json_text(j, "metric", metric);
     json_real(j, "mean", is_finished && isfinite(mean), mean);
-    json_text(j, "probe", column == COLUMN_CRASH ? CRASH_PROBE : NULL);
-    put_seeds(j, cell->seeds);
+    json_text(j, "probe", trial == TRIAL_CRASH ? CRASH_PROBE : NULL);
+    put_seeds(j, result->seeds);
     json_begin(j, "set", '[');
-    changes_write_set(j, t, &candidate->changes);
-    changes_write_set(j, t, &cell->set);
-    if (column == COLUMN_WRITTEN && t->bench.duration < t->bench.scenario->duration)
-        json_text(j, NULL, phrase_format("duration=%s", exact_time(t->bench.duration).text).text);
+    changes_write_set(j, search, &candidate->changes);
+    changes_write_set(j, search, &result->set);
+    if (trial == TRIAL_WRITTEN && search->bench.duration < search->bench.scenario->duration)
+        json_text(j, NULL,
+                  phrase_format("duration=%s", exact_time(search->bench.duration).text).text);
     json_end(j, ']');
     json_end(j, '}');
 }
@@ -416,8 +421,8 @@ static void put_values(struct json *j, const char *key, struct run_advice *a,
 {
     json_begin(j, key, '[');
     if (run_advice_candidate(a) != NULL) {
-        put_value(j, &a->table, candidate, COLUMN_WRITTEN, metric_of_problem(a));
-        put_value(j, &a->table, candidate, COLUMN_CRASH, "failover_time.mean");
+        put_value(j, &a->search, candidate, TRIAL_WRITTEN, metric_of_problem(a));
+        put_value(j, &a->search, candidate, TRIAL_CRASH, "failover_time.mean");
     }
     json_end(j, ']');
 }
@@ -425,57 +430,57 @@ static void put_values(struct json *j, const char *key, struct run_advice *a,
 /* A fix meets the goals that failed. Without such goals, it must remove the run's own problem. */
 static const char *label_of_choice(struct run_advice *a)
 {
-    struct advice_table *t = &a->table;
-    if (has_goal_that(GOAL_FAILS, t, t->choice))
+    struct advice_search *search = &a->search;
+    if (has_goal_that(GOAL_FAILS, search, search->choice))
         return "nearest";
-    if (t->verdict == ADVICE_TRADE)
+    if (search->verdict == ADVICE_TRADE)
         return "trade_off";
-    if (t->verdict != ADVICE_CHANGE)
+    if (search->verdict != ADVICE_CHANGE)
         return "helps";
-    if (has_goal_that(GOAL_FAILS, t, t->present))
-        return has_goal_that(GOAL_OPEN, t, t->choice) ? "helps" : "fix";
-    const uint64_t question = rule_findings(t, STANDING_ASKED) & ~rule_set_aside(t);
-    const uint64_t left = question & ~rule_judge(t, t->choice).gone;
+    if (has_goal_that(GOAL_FAILS, search, search->present))
+        return has_goal_that(GOAL_OPEN, search, search->choice) ? "helps" : "fix";
+    const uint64_t question = rule_findings(search, STANDING_ASKED) & ~rule_set_aside(search);
+    const uint64_t left = question & ~rule_judge(search, search->choice).gone;
     return (left == 0 || is_about_rate(a)) && removes_problem_of_run(a) ? "fix" : "helps";
 }
 
 static const char *outcome_of(const struct run_advice *a)
 {
-    const struct advice_table *t = &a->table;
-    if (!a->has_table)
+    const struct advice_search *search = &a->search;
+    if (!a->has_search)
         return "not_tried";
-    if (t->fidelity > FIDELITY_OTHER_COUNTS)
-        return t->fidelity == FIDELITY_ASSUMED ? "guessed" : "other_incident";
+    if (search->fidelity > FIDELITY_OTHER_COUNTS)
+        return search->fidelity == FIDELITY_ASSUMED ? "guessed" : "other_incident";
     if (misses_problem_of_run(a) && run_advice_candidate(a) == NULL)
         return "rare";
-    if (rule_findings(t, STANDING_ASKED) != 0)
+    if (rule_findings(search, STANDING_ASKED) != 0)
         return "judged";
-    const bool is_rare = rule_findings(t, STANDING_RARE) != 0 || a->fails_goal;
+    const bool is_rare = rule_findings(search, STANDING_RARE) != 0 || a->fails_goal;
     return is_rare ? "rare" : "not_tried";
 }
 
-static uint64_t runs_with_problem(const struct run_advice *a, const struct cell *cell)
+static uint64_t runs_with_problem(const struct run_advice *a, const struct trial_result *result)
 {
     const struct finding *goal = unmarked_goal(a);
     if (goal != NULL)
-        return cell->counts[goal->symptom].failing;
-    return a->mark != TOPIC_COUNT ? cell->marks[a->mark]
-                                  : cell->problems.of[PROBLEM_LEADER_CHANGES].runs;
+        return result->counts[goal->symptom].failing;
+    return a->mark != TOPIC_COUNT ? result->marks[a->mark]
+                                  : result->problems.of[PROBLEM_LEADER_CHANGES].runs;
 }
 
 static void put_tried(struct json *j, struct run_advice *a)
 {
     static const struct candidate none;
-    const struct candidate *present = a->has_table ? a->table.present : &none;
-    const struct cell *cell = candidate_cell(present, COLUMN_WRITTEN);
+    const struct candidate *present = a->has_search ? a->search.present : &none;
+    const struct trial_result *result = candidate_result(present, TRIAL_WRITTEN);
     const bool is_marked = a->mark != TOPIC_COUNT;
     json_begin(j, "changes_tried", '{');
     json_text(j, "outcome", outcome_of(a));
-    json_unsigned(j, "count", a->has_table ? table_candidates_tried(&a->table) : 0);
-    put_seeds(j, cell->seeds);
+    json_unsigned(j, "count", a->has_search ? search_candidates_tried(&a->search) : 0);
+    put_seeds(j, result->seeds);
     json_text(j, "mark", is_marked ? problem_keys[a->mark] : NULL);
-    json_text(j, "metric", is_marked || a->has_table ? metric_of_problem(a) : NULL);
-    json_unsigned(j, "problem_runs", runs_with_problem(a, cell));
+    json_text(j, "metric", is_marked || a->has_search ? metric_of_problem(a) : NULL);
+    json_unsigned(j, "problem_runs", runs_with_problem(a, result));
     json_unsigned(j, "events", a->budget.spent);
     put_values(j, "as_written", a, present);
     json_end(j, '}');
@@ -483,23 +488,23 @@ static void put_tried(struct json *j, struct run_advice *a)
 
 void run_advice_write_json(struct json *j, struct run_advice *a)
 {
-    struct advice_table *t = &a->table;
+    struct advice_search *search = &a->search;
     const struct candidate *candidate = run_advice_candidate(a);
     json_begin(j, "changes", '[');
     if (candidate != NULL) {
         json_begin(j, NULL, '{');
         json_begin(j, "set", '[');
-        changes_write_set(j, t, &candidate->changes);
+        changes_write_set(j, search, &candidate->changes);
         json_end(j, ']');
         json_text(j, "verdict", label_of_choice(a));
         put_values(j, "figures", a, candidate);
-        candidate_write_goals(j, t, candidate, NULL);
+        candidate_write_goals(j, search, candidate, NULL);
         json_end(j, '}');
     }
     json_end(j, ']');
     put_tried(j, a);
     json_begin(j, "cures", '[');
-    if (candidate != NULL && !has_goal_that(GOAL_FAILS, t, candidate))
-        candidate_write_fix(j, t, candidate, COLUMN_WRITTEN);
+    if (candidate != NULL && !has_goal_that(GOAL_FAILS, search, candidate))
+        candidate_write_fix(j, search, candidate, TRIAL_WRITTEN);
     json_end(j, ']');
 }

@@ -1,4 +1,4 @@
-/* The advice of `why`, `shrink` and `logs`. It is that of `tune` (table.h), but these commands ask
+/* The advice of `why`, `shrink` and `logs`. It is that of `tune` (search.h), but these commands ask
  * for it only if a run has a problem. For a program, they try fewer candidates, and for a server
  * none. */
 #ifndef CONCLAVE_ADVISER_OF_RUN_H

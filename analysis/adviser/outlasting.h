@@ -5,16 +5,16 @@
 #ifndef CONCLAVE_ADVISER_OUTLASTING_H
 #define CONCLAVE_ADVISER_OUTLASTING_H
 
-#include "analysis/adviser/table.h"
+#include "analysis/adviser/search.h"
 
 /* Makes the control for the finding, which the caller then runs; *control is NULL if none is
  * needed. False: *failure says why. */
-bool outlasting_find_control(struct advice_table *table, struct candidate *candidate,
+bool outlasting_find_control(struct advice_search *search, struct candidate *candidate,
                              const struct finding *finding, struct candidate **control,
                              struct failure *failure);
 
 /* The control that must agree with the candidate about the finding; or NULL. */
-const struct candidate *outlasting_control(const struct advice_table *table,
+const struct candidate *outlasting_control(const struct advice_search *search,
                                            const struct candidate *candidate,
                                            const struct finding *finding);
 

@@ -1,4 +1,4 @@
-/* The one layout of all advice: labelled lines, and a table between them. The table's arena owns
+/* The one layout of all advice: labelled lines, and a table between them. The search's arena owns
  * all texts.
  *
  *     FAIL     split_brain == 0
@@ -47,18 +47,18 @@ struct value_line {
 void advice_add_line(struct advice_lines *lines, enum line_label label, const char *text);
 
 /* What is wrong, or that nothing is. */
-void advice_add_verdict(struct advice_lines *lines, struct advice_table *table);
+void advice_add_verdict(struct advice_lines *lines, struct advice_search *search);
 /* What to change, or why Conclave names no change. */
-void advice_add_fix(struct advice_lines *lines, struct advice_table *table);
+void advice_add_fix(struct advice_lines *lines, struct advice_search *search);
 /* The table of these candidates: their problems, and then the values. */
-void advice_add_grid(struct advice_lines *lines, struct advice_table *table,
+void advice_add_grid(struct advice_lines *lines, struct advice_search *search,
                      struct candidate *const *candidates, unsigned candidate_count,
                      const struct value_line *values, unsigned value_count);
 /* What the choice costs and leaves, and what was not tried. */
-void advice_add_caveats(struct advice_lines *lines, struct advice_table *table);
+void advice_add_caveats(struct advice_lines *lines, struct advice_search *search);
 
 /* How many runs of the choice have this mark of the summary, and the seed of the first. */
-const char *advice_mark_words(struct advice_table *table, enum problem_topic topic);
+const char *advice_mark_words(struct advice_search *search, enum problem_topic topic);
 
 /* `out` is text_out(), or a stream of a builder. */
 void advice_print_lines(FILE *out, const struct advice_lines *lines);
@@ -68,13 +68,13 @@ void advice_print_lines(FILE *out, const struct advice_lines *lines);
 void advice_print_ahead(FILE *out, struct advice_lines *lines);
 
 /* "Fix: …", without a full stop. */
-const char *advice_line_words(struct advice_table *table, const struct advice_line *line);
+const char *advice_line_words(struct advice_search *search, const struct advice_line *line);
 /* The lines from `first` to before `end` as sentences, "Fix: …. Cost: ….", with `between` them. */
-const char *advice_sentences(struct advice_table *table, const struct advice_lines *lines,
+const char *advice_sentences(struct advice_search *search, const struct advice_lines *lines,
                              unsigned first, unsigned end, const char *between);
 
 /* What was not tried against these findings: the longer timeouts that no candidate
  * had; "" if they cannot help. */
-const char *advice_longer_timeouts(struct advice_table *table, uint64_t findings);
+const char *advice_longer_timeouts(struct advice_search *search, uint64_t findings);
 
 #endif

@@ -85,19 +85,19 @@ void advice_print_lines(FILE *out, const struct advice_lines *lines)
     print_lines(out, lines, lines->before_grid, lines->count);
 }
 
-const char *advice_line_words(struct advice_table *t, const struct advice_line *line)
+const char *advice_line_words(struct advice_search *search, const struct advice_line *line)
 {
     const struct label_words *words = &label_words[line->label];
-    return arena_format(&t->arena, "%s%s %s%s", words->word,
+    return arena_format(&search->arena, "%s%s %s%s", words->word,
                         line->label == LABELLED_KEEP ? "" : ":", words->start, line->text);
 }
 
-const char *advice_sentences(struct advice_table *t, const struct advice_lines *lines,
+const char *advice_sentences(struct advice_search *search, const struct advice_lines *lines,
                              unsigned first, unsigned end, const char *between)
 {
     struct builder b;
-    FILE *out = builder_open(&b, &t->arena);
+    FILE *out = builder_open(&b, &search->arena);
     for (unsigned i = first; i < end; i++)
-        fprintf(out, "%s%s.", i > first ? between : "", advice_line_words(t, &lines->all[i]));
+        fprintf(out, "%s%s.", i > first ? between : "", advice_line_words(search, &lines->all[i]));
     return builder_close(&b);
 }

@@ -16,80 +16,87 @@ enum objection {
     OBJECTION_NONE
 };
 
-static bool lacks_margin(const struct advice_table *t, const struct candidate *candidate,
-                         unsigned column, unsigned symptom)
+static bool lacks_margin(const struct advice_search *search, const struct candidate *candidate,
+                         unsigned trial, unsigned symptom)
 {
-    const struct margin margin = rule_margin(t, candidate);
+    const struct margin margin = rule_margin(search, candidate);
     for (unsigned i = 0; i < margin.failure_count; i++)
-        if (margin.failures[i].column == column && margin.failures[i].symptom == symptom)
+        if (margin.failures[i].trial == trial && margin.failures[i].symptom == symptom)
             return true;
     return false;
 }
 
-static bool has_more_traces(const struct advice_table *t, const struct candidate *candidate,
-                            unsigned column, unsigned symptom)
+static bool has_more_traces(const struct advice_search *search, const struct candidate *candidate,
+                            unsigned trial, unsigned symptom)
 {
-    const struct count own = rule_count(t, candidate, column, symptom);
-    const struct count chosen = rule_count(t, t->choice, column, symptom);
-    const bool is_measured = column >= COLUMN_WRITTEN && column <= COLUMN_EXTENDED;
+    const struct count own = rule_count(search, candidate, trial, symptom);
+    const struct count chosen = rule_count(search, search->choice, trial, symptom);
+    const bool is_measured = trial >= TRIAL_WRITTEN && trial <= TRIAL_EXTENDED;
     if (!is_measured || chosen.runs == 0 || own.touched == 0)
         return false;
     /* One run is a counterexample. But if both have such runs, chance can make the difference. */
     return chosen.touched == 0 || is_clearly_more(own.touched, own, chosen.touched, chosen);
 }
 
-static enum objection objection_to(const struct advice_table *t, const struct candidate *candidate,
-                                   unsigned column, unsigned symptom)
+static enum objection objection_to(const struct advice_search *search,
+                                   const struct candidate *candidate, unsigned trial,
+                                   unsigned symptom)
 {
-    const enum rank rank = t->bench.symptoms.all[symptom].rank;
-    if (rule_is_new(t, candidate, column, symptom) && !rule_is_new(t, t->choice, column, symptom)) {
-        if (rule_is_forbidden(t, symptom))
+    const enum rank rank = search->bench.symptoms.all[symptom].rank;
+    if (rule_is_new(search, candidate, trial, symptom)
+        && !rule_is_new(search, search->choice, trial, symptom)) {
+        if (rule_is_forbidden(search, symptom))
             return OBJECTION_FORBIDDEN;
         return rank == RANK_DOWN ? OBJECTION_PROBLEM : OBJECTION_SIDE_EFFECT;
     }
     /* Only a new problem counts against a change that has nothing to fix. */
-    if (t->choice == t->present)
+    if (search->choice == search->present)
         return OBJECTION_NONE;
-    const uint64_t asked = rule_findings(t, STANDING_ASKED) & ~rule_set_aside(t);
-    bool counts = column == COLUMN_MEANWHILE && rule_counts_meanwhile(t, candidate, symptom);
-    EACH_FINDING (f, t) {
-        const bool is_asked = (asked & bit_of(t, f)) != 0;
-        if (f->symptom != symptom || (f->column != COLUMN_CHECK && !is_asked))
+    const uint64_t asked = rule_findings(search, STANDING_ASKED) & ~rule_set_aside(search);
+    bool counts = trial == TRIAL_MEANWHILE && rule_counts_meanwhile(search, candidate, symptom);
+    EACH_FINDING (f, search) {
+        const bool is_asked = (asked & bit_of(search, f)) != 0;
+        if (f->symptom != symptom || (f->trial != TRIAL_CHECK && !is_asked))
             continue;
         counts = true;
-        const unsigned trial = rule_only_postpones(t, candidate, f) ? COLUMN_COMPLETED : f->column;
-        if (trial == column
-            && rule_grade(t, candidate, f, false) > rule_grade(t, t->choice, f, false))
-            return is_asked && column != COLUMN_CHECK ? OBJECTION_PROBLEM : OBJECTION_WARNING;
+        const unsigned decisive
+            = rule_only_postpones(search, candidate, f) ? TRIAL_COMPLETED : f->trial;
+        if (decisive == trial
+            && rule_grade(search, candidate, f, false)
+                   > rule_grade(search, search->choice, f, false))
+            return is_asked && trial != TRIAL_CHECK ? OBJECTION_PROBLEM : OBJECTION_WARNING;
     }
-    if (lacks_margin(t, candidate, column, symptom) && !lacks_margin(t, t->choice, column, symptom))
+    if (lacks_margin(search, candidate, trial, symptom)
+        && !lacks_margin(search, search->choice, trial, symptom))
         return OBJECTION_MARGIN;
     counts |= rank == RANK_ELECTIONS;
-    return counts && has_more_traces(t, candidate, column, symptom) ? OBJECTION_TRACE
-                                                                    : OBJECTION_NONE;
+    return counts && has_more_traces(search, candidate, trial, symptom) ? OBJECTION_TRACE
+                                                                        : OBJECTION_NONE;
 }
 
 /* Another value than the correction itself can replace the bug, too. */
-static bool replaces_bug(const struct advice_table *t, const struct adjustment *adjustment)
+static bool replaces_bug(const struct advice_search *search, const struct adjustment *adjustment)
 {
-    for (const struct adjustment *a = t->adjustments; a < t->adjustments + t->adjustment_count; a++)
+    for (const struct adjustment *a = search->adjustments;
+         a < search->adjustments + search->adjustment_count; a++)
         if (a->fix.corrects_bug
             && fix_changes_share_keys(&a->fix.changes, &adjustment->fix.changes))
             return true;
     return false;
 }
 
-static enum loss loss_of(const struct advice_table *t, const struct rival *r)
+static enum loss loss_of(const struct advice_search *search, const struct rival *r)
 {
     const struct candidate *candidate = r->candidate;
-    const bool keeps = t->choice == t->present, prefers = t->request.preferred != NULL;
+    const bool keeps = search->choice == search->present,
+               prefers = search->request.preferred != NULL;
     if (candidate->is_refused)
         return LOSS_INVALID;
-    if (r->column < COLUMNS_MAX)
+    if (r->trial < TRIALS_MAX)
         return LOSS_TRIAL;
-    if (r->adjustment != NULL && replaces_bug(t, r->adjustment))
+    if (r->adjustment != NULL && replaces_bug(search, r->adjustment))
         return LOSS_BUG;
-    if (rule_leaves_range(t, candidate) && !rule_leaves_range(t, t->choice))
+    if (rule_leaves_range(search, candidate) && !rule_leaves_range(search, search->choice))
         return LOSS_RANGE;
     if (keeps && !prefers)
         return LOSS_UNASKED;
@@ -99,67 +106,70 @@ static enum loss loss_of(const struct advice_table *t, const struct rival *r)
         return LOSS_UNTRIED;
     if (keeps)
         return LOSS_SMALL_GAIN;
-    if (prefers && rule_preferred_cost(t, candidate) > rule_preferred_cost(t, t->choice))
+    if (prefers
+        && rule_preferred_cost(search, candidate) > rule_preferred_cost(search, search->choice))
         return LOSS_PREFERRED;
-    if (rule_adds_outage(t, candidate) && !rule_adds_outage(t, t->choice))
+    if (rule_adds_outage(search, candidate) && !rule_adds_outage(search, search->choice))
         return LOSS_DOWNTIME;
     return LOSS_SCORE;
 }
 
 /* The first objection decides, and within it the worst symptom. */
-static struct rival judged(const struct advice_table *t, struct rival r)
+static struct rival judged(const struct advice_search *search, struct rival r)
 {
-    const struct symptom *symptoms = t->bench.symptoms.all;
+    const struct symptom *symptoms = search->bench.symptoms.all;
     enum objection decisive = OBJECTION_NONE;
-    r.column = COLUMNS_MAX;
-    for (unsigned column = 0; column < t->column_count; column++)
-        for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++) {
-            const enum objection own = objection_to(t, r.candidate, column, symptom);
+    r.trial = TRIALS_MAX;
+    for (unsigned trial = 0; trial < search->trial_count; trial++)
+        for (unsigned symptom = 0; symptom < search->bench.symptoms.count; symptom++) {
+            const enum objection own = objection_to(search, r.candidate, trial, symptom);
             const bool is_worse
                 = own == decisive && symptoms[symptom].rank < symptoms[r.symptom].rank;
             if (own == OBJECTION_NONE || (own >= decisive && !is_worse))
                 continue;
             decisive = own;
-            r.column = column;
+            r.trial = trial;
             r.symptom = symptom;
         }
-    r.loss = loss_of(t, &r);
+    r.loss = loss_of(search, &r);
     return r;
 }
 
-struct rival rule_rival(const struct advice_table *t, const struct candidate *candidate)
+struct rival rule_rival(const struct advice_search *search, const struct candidate *candidate)
 {
-    return judged(t, (struct rival){.candidate = candidate});
+    return judged(search, (struct rival){.candidate = candidate});
 }
 
-unsigned rule_rivals(struct advice_table *t, struct rival rivals[RIVALS_MAX])
+unsigned rule_rivals(struct advice_search *search, struct rival rivals[RIVALS_MAX])
 {
-    const struct candidate *choice = t->choice;
+    const struct candidate *choice = search->choice;
     unsigned count = 0;
     for (unsigned i = 0; i < choice->adjustment_count; i++) {
         const struct adjustment *adjustment = choice->adjustments[i], *shorter = NULL;
-        for (const struct adjustment *a = t->adjustments;
-             adjustment->is_longer && a < t->adjustments + t->adjustment_count; a++)
+        for (const struct adjustment *a = search->adjustments;
+             adjustment->is_longer && a < search->adjustments + search->adjustment_count; a++)
             if (a->range == adjustment->range && a->is_longer && a->size < adjustment->size
                 && (shorter == NULL || a->size > shorter->size))
                 shorter = a;
         if (choice->adjustment_count > 1)
-            rivals[count++] = judged(t, (struct rival){candidate_keeping(t, choice, ~(1u << i)),
-                                                       .adjustment = adjustment});
+            rivals[count++]
+                = judged(search, (struct rival){candidate_keeping(search, choice, ~(1u << i)),
+                                                .adjustment = adjustment});
         if (shorter == NULL)
             continue;
-        const struct rival smaller = judged(
-            t, (struct rival){candidate_with(t, choice, shorter), adjustment, .instead = shorter});
+        const struct rival smaller
+            = judged(search, (struct rival){candidate_with(search, choice, shorter), adjustment,
+                                            .instead = shorter});
         /* If a shorter value already fails, omitting the adjustment needs no trial. */
         if (choice->adjustment_count > 1 && rival_is_open(&rivals[count - 1])
             && smaller.loss == LOSS_TRIAL)
             count--;
         rivals[count++] = smaller;
     }
-    if (t->undone != NULL) {
-        rivals[count] = judged(t, (struct rival){t->undone, choice->adjustments[0],
-                                                 .instead = t->undone->adjustments[0]});
-        count += rivals[count].column < COLUMNS_MAX;
+    if (search->undone != NULL) {
+        rivals[count] = judged(search, (struct rival){search->undone, choice->adjustments[0],
+                                                      .instead = search->undone->adjustments[0]});
+        count += rivals[count].trial < TRIALS_MAX;
     }
     return count;
 }

@@ -7,12 +7,13 @@
 #include "analysis/adviser/rule.h"
 #include "analysis/statistics/estimate.h"
 
-#define EACH_FINDING(f, t)                                                                         \
-    for (const struct finding *f = (t)->findings; f < (t)->findings + (t)->finding_count; f++)
+#define EACH_FINDING(f, search)                                                                    \
+    for (const struct finding *f = (search)->findings;                                             \
+         f < (search)->findings + (search)->finding_count; f++)
 
-static inline uint64_t bit_of(const struct advice_table *t, const struct finding *f)
+static inline uint64_t bit_of(const struct advice_search *search, const struct finding *f)
 {
-    return FINDING_BIT(f - t->findings);
+    return FINDING_BIT(f - search->findings);
 }
 
 static inline double share_of(uint64_t hits, struct count count)
@@ -28,9 +29,10 @@ static inline bool is_clearly_more(uint64_t hits, struct count count, uint64_t o
            > estimate_share(other_hits, other.runs, Z_FIXED).high;
 }
 
-static inline struct count present_count(const struct advice_table *t, const struct finding *f)
+static inline struct count present_count(const struct advice_search *search,
+                                         const struct finding *f)
 {
-    return rule_count(t, t->present, f->column, f->symptom);
+    return rule_count(search, search->present, f->trial, f->symptom);
 }
 
 /* The candidate, or its control if the faults miss its leader or its new nodes. */
@@ -42,36 +44,36 @@ static inline const struct candidate *with_same_faults(const struct candidate *c
     return listed != NULL ? listed : candidate;
 }
 
-static inline bool fails(const struct advice_table *t, const struct candidate *candidate,
-                         unsigned column, unsigned symptom)
+static inline bool fails(const struct advice_search *search, const struct candidate *candidate,
+                         unsigned trial, unsigned symptom)
 {
-    return rule_is_failing(&t->bench.symptoms.all[symptom],
-                           rule_count(t, candidate, column, symptom));
+    return rule_is_failing(&search->bench.symptoms.all[symptom],
+                           rule_count(search, candidate, trial, symptom));
 }
 
 /* The same, or that control fails. */
-static inline bool fails_with_same_faults(const struct advice_table *t,
-                                          const struct candidate *candidate, unsigned column,
+static inline bool fails_with_same_faults(const struct advice_search *search,
+                                          const struct candidate *candidate, unsigned trial,
                                           unsigned symptom)
 {
-    return fails(t, candidate, column, symptom)
-           || fails(t, with_same_faults(candidate), column, symptom);
+    return fails(search, candidate, trial, symptom)
+           || fails(search, with_same_faults(candidate), trial, symptom);
 }
 
-static inline double mean_of(const struct candidate *candidate, unsigned column, const char *metric)
+static inline double mean_of(const struct candidate *candidate, unsigned trial, const char *metric)
 {
-    return cell_mean(candidate_cell(candidate, column),
-                     &metric_infos[metric_find(metric, strlen(metric))]);
+    return result_mean(candidate_result(candidate, trial),
+                       &metric_infos[metric_find(metric, strlen(metric))]);
 }
 
 /* Whether a candidate is out if it adds the symptom. */
-bool rule_is_forbidden(const struct advice_table *table, unsigned symptom);
+bool rule_is_forbidden(const struct advice_search *search, unsigned symptom);
 
 /* Whether the candidate takes the timeout out of its sensible range, and --vary has not asked. */
-bool rule_leaves_range(const struct advice_table *table, const struct candidate *candidate);
+bool rule_leaves_range(const struct advice_search *search, const struct candidate *candidate);
 
 /* Whether the symptom counts against the candidate if the leader crashes during the faults. */
-bool rule_counts_meanwhile(const struct advice_table *table, const struct candidate *candidate,
+bool rule_counts_meanwhile(const struct advice_search *search, const struct candidate *candidate,
                            unsigned symptom);
 
 #endif

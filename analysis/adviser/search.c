@@ -1,591 +1,609 @@
 #include "analysis/adviser/search.h"
 
-#include <stdlib.h>
+#include <math.h>
 
 #include "analysis/adviser/candidates.h"
-#include "analysis/adviser/named_leader.h"
-#include "analysis/adviser/outlasting.h"
+#include "analysis/adviser/listed_nodes.h"
 #include "analysis/adviser/rates.h"
-#include "analysis/base/array.h"
+#include "analysis/adviser/strategies.h"
+#include "analysis/adviser/testbed/crash.h"
+#include "analysis/adviser/thresholds.h"
+#include "analysis/record/origins.h"
 #include "sim/assert.h"
+#include "sim/cluster/times.h"
 
-#define STAGES_MAX (4 * COLUMNS_MAX)
+#define VERDICT_KEY(name, key) key,
+const char *const advice_verdict_keys[] = {VERDICTS(VERDICT_KEY)};
 
-struct stage {
-    unsigned column;
-    enum depth depth;
-};
+/* ---- Results --------------------------------------------------------------------------------- */
 
-struct entry {
-    struct candidate *candidate;
-    struct candidate_score score;
-    unsigned stage; /* the next one */
-};
-
-struct search {
-    struct advice_table *table;
-    struct aim aim;
-    struct allowance allowance;
-    struct stage stages[STAGES_MAX];
-    unsigned stage_count;
-    unsigned screen_count; /* the stages that screen a candidate in the columns with the problems */
-    unsigned sample_count; /* those by which candidates are compared; the rest verify the winner */
-    struct entry *entries; /* owned */
-    size_t entry_count;
-    struct failure *failure;
-};
-
-/* ---- Stages ---------------------------------------------------------------------------------- */
-
-static void add_stage(struct search *s, unsigned column, enum depth depth)
+const struct trial_result *candidate_result(const struct candidate *candidate, unsigned trial)
 {
-    if (depth == DEPTH_GLANCE && column > COLUMN_MEANWHILE)
-        depth = DEPTH_SCREEN;
-    for (unsigned i = 0; i < s->stage_count; i++)
-        if (s->stages[i].column == column
-            && (s->stages[i].depth == depth || column == COLUMN_CHECK))
-            return;
-    sim_assert(s->stage_count < STAGES_MAX);
-    s->stages[s->stage_count++] = (struct stage){column, depth};
+    static const struct trial_result none;
+    const struct trial_result *first = candidate->results[trial][0],
+                              *fresh = candidate->results[trial][1];
+    if (fresh != NULL && fresh->problems.runs > 0)
+        return fresh;
+    return first != NULL ? first : &none;
 }
 
-static void add_stages_of(struct search *s, uint64_t findings, enum depth depth)
+bool candidate_has_depth(const struct candidate *candidate, unsigned trial, enum depth depth)
 {
-    for (unsigned i = 0; i < s->table->finding_count; i++)
-        if ((findings & FINDING_BIT(i)) != 0 && s->table->findings[i].column != COLUMN_RATE)
-            add_stage(s, s->table->findings[i].column, depth);
+    const struct trial_result *first = candidate->results[trial][0],
+                              *fresh = candidate->results[trial][1];
+    return (first != NULL && first->depth >= depth) || (depth == DEPTH_VERIFY && fresh != NULL);
 }
 
-static void add_stages_of_question(struct search *s, enum depth depth)
+double candidate_failover(const struct candidate *candidate)
 {
-    const struct advice_table *t = s->table;
-    add_stages_of(s, s->aim.others, depth);
-    add_stages_of(s, s->aim.asked, depth);
-    if (t->request.preferred != NULL)
-        add_stage(s, t->preferred_column, depth);
-    const bool runs_differ = has_any_fault(t->bench.scenario) || t->bench.symptoms.goals.count > 0
-                             || candidate_has_depth(t->present, COLUMN_LONGER, DEPTH_SCREEN)
-                             || candidate_has_depth(t->present, COLUMN_WRITTEN, DEPTH_VERIFY);
-    if (depth < DEPTH_VERIFY || runs_differ)
-        add_stage(s, COLUMN_WRITTEN, depth);
-    const bool needs_margin = s->aim.needs_margin || depth == DEPTH_VERIFY;
-    for (unsigned column = COLUMN_LONGER; needs_margin && column <= COLUMN_MEANWHILE; column++)
-        if (candidate_has_depth(t->present, column, DEPTH_SCREEN))
-            add_stage(s, column, depth == DEPTH_VERIFY ? DEPTH_SAMPLE : depth);
-    if (needs_margin && depth >= DEPTH_SAMPLE && rule_worst_problem(t) != NULL)
-        add_stage(s, COLUMN_EXTENDED, depth);
-    if (depth >= DEPTH_SAMPLE)
-        add_stage(s, COLUMN_COMPLETED, depth);
+    return candidate->crash != NULL && crash_is_known(candidate->crash) ? candidate->crash->median
+                                                                        : (double) NAN;
 }
 
-/* Each other column gets as many runs as the present settings needed there. */
-static void add_other_stages(struct search *s, enum depth depth)
+double candidate_preferred(const struct advice_search *search, const struct candidate *candidate)
 {
-    const struct advice_table *t = s->table;
-    for (unsigned column = 0; column < t->column_count; column++) {
-        const bool is_needed
-            = depth < DEPTH_VERIFY || column == COLUMN_CRASH || t->columns[column].role == ROLE_OWN;
-        const bool is_known = candidate_has_depth(t->present, column, depth)
-                              || candidate_has_depth(t->reference, column, depth);
-        if (is_needed && is_known && t->columns[column].role != ROLE_EVIDENCE
-            && !t->columns[column].is_late && column != COLUMN_RATE)
-            add_stage(s, column, depth);
-    }
+    if (search->request.preferred == NULL)
+        return NAN;
+    return result_mean(candidate_result(candidate, search->preferred_trial),
+                       search->request.preferred);
 }
 
-/* Aim: drop a bad candidate early. Few runs come before many, and the columns with the problems
- * first. But an estimate of the rate costs more than the runs of its depth. */
-static void list_stages(struct search *s)
+bool search_fill(struct advice_search *search, struct candidate *candidate, unsigned trial,
+                 enum depth depth, struct failure *failure)
 {
-    s->stage_count = 0;
-    add_stage(s, COLUMN_CHECK, DEPTH_SCREEN);
-    add_stages_of_question(s, DEPTH_GLANCE);
-    add_stages_of_question(s, DEPTH_SCREEN);
-    s->screen_count = s->stage_count;
-    add_other_stages(s, DEPTH_SCREEN);
-    if (rates_are_among(s->table, s->aim.asked))
-        add_stage(s, COLUMN_RATE, DEPTH_GLANCE);
-    add_stages_of_question(s, DEPTH_SAMPLE);
-    add_other_stages(s, DEPTH_SAMPLE);
-    add_stage(s, COLUMN_RATE,
-              rates_are_among(s->table, s->aim.asked) ? DEPTH_SAMPLE : DEPTH_SCREEN);
-    s->sample_count = s->stage_count;
-    add_stages_of_question(s, DEPTH_VERIFY);
-    add_other_stages(s, DEPTH_VERIFY);
-}
-
-/* ---- Controls -------------------------------------------------------------------------------- */
-
-static unsigned adjustments_that(const struct candidate *candidate,
-                                 bool (*holds)(const struct adjustment *adjustment))
-{
-    unsigned bits = 0;
-    for (unsigned i = 0; i < candidate->adjustment_count; i++)
-        bits |= (unsigned) holds(candidate->adjustments[i]) << i;
-    return bits;
-}
-
-static bool is_not_longer(const struct adjustment *adjustment)
-{
-    return !adjustment->is_longer;
-}
-
-static bool is_in_range(const struct adjustment *adjustment)
-{
-    return adjustment->range != NULL;
-}
-
-static bool is_layout(const struct adjustment *adjustment)
-{
-    return adjustment->is_heavy && !adjustment->is_switch;
-}
-
-static bool fill_outlasting_controls(struct search *s, struct candidate *candidate,
-                                     struct stage stage)
-{
-    struct advice_table *t = s->table;
-    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++) {
-        struct candidate *control;
-        if (!outlasting_find_control(t, candidate, f, &control, s->failure))
-            return false;
-        if (control != NULL && f->column == stage.column
-            && !(table_fill(t, control, stage.column, stage.depth, s->failure)
-                 && named_leader_fill(t, control, stage.column, stage.depth, s->failure)))
-            return false;
-    }
-    return true;
-}
-
-/* Without the user's protections, and with the candidate's members and longer timeout, because the
- * defaults might else not fail over, either. */
-static struct candidate *defaults_for(struct advice_table *t, const struct candidate *candidate)
-{
-    struct candidate *defaults = t->reference;
-    for (const struct adjustment *a = t->adjustments; a < t->adjustments + t->adjustment_count;
-         a++) {
-        const bool may_be_needed = is_layout(a) || (a->is_main && a->is_longer);
-        if (a->fix.kind == FIX_WEAKENS || (may_be_needed && candidate_has_adjustment(candidate, a)))
-            defaults = candidate_with(t, defaults, a);
-    }
-    return defaults;
-}
-
-/* A safety problem may look new only because the present settings, or the reference, have had too
- * few runs to show it. */
-static bool confirm_new_problems(struct search *s, struct candidate *candidate, unsigned column)
-{
-    struct advice_table *t = s->table;
-    bool is_unsafe = false;
-    for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++)
-        is_unsafe |= t->bench.symptoms.all[symptom].rank == RANK_SAFETY
-                     && rule_is_new(t, candidate, column, symptom);
-    if (!is_unsafe)
+    sim_assert(trial < search->trial_count);
+    if (candidate->is_refused || candidate_has_depth(candidate, trial, depth))
         return true;
-    if (candidate_has_depth(t->present, column, DEPTH_SAMPLE)
-        && t->columns[column].role == ROLE_STANDARD
-        && !table_fill(t, t->present, column, DEPTH_VERIFY, s->failure))
-        return false;
-    if (!rule_lacks_failover(t, column))
+    struct scenario *s = change_apply(search->bench.scenario, &candidate->changes);
+    candidate->is_refused = s == NULL;
+    if (s == NULL)
         return true;
-    candidate->reference = defaults_for(t, candidate);
-    return table_fill(t, candidate->reference, column, DEPTH_SAMPLE, s->failure)
-           && table_fill(t, candidate->reference, column, DEPTH_VERIFY, s->failure);
-}
-
-/* ---- The best candidate ---------------------------------------------------------------------- */
-
-/* Whether the candidate shortens a timeout that is already too short, or a rough estimate is above
- * the limit. The full estimate then comes first, because it probably saves the other stages. */
-static bool is_likely_too_short(const struct search *s, const struct candidate *candidate)
-{
-    const struct advice_table *t = s->table;
-    if (candidate_has_depth(candidate, COLUMN_RATE, DEPTH_SAMPLE) || rates_are_spent(t))
-        return false;
-    if (candidate_shortens_timeout(t, candidate) && candidate_fails_rate(t, t->present))
-        return true;
-    const struct count look = rule_count(t, candidate, COLUMN_RATE, SYMPTOM_FALSE_FAILOVERS);
-    return rates_are_among(t, s->aim.asked) && look.failing == 0
-           && look.amount > t->bench.limit.per_day;
-}
-
-static bool advance(struct search *s, struct entry *e)
-{
-    struct stage stage = {COLUMN_RATE, DEPTH_SAMPLE};
-    if (e->stage == 0 || !is_likely_too_short(s, e->candidate))
-        stage = s->stages[e->stage++];
-    /* Aim: no advice shortens a timeout to one that fails. */
-    if (stage.column == COLUMN_RATE && candidate_must_pass(s->table, e->candidate))
-        stage.depth = DEPTH_SAMPLE;
-    else if (stage.column == COLUMN_RATE && s->table->present->cells[COLUMN_RATE][0] == NULL)
-        stage.column = COLUMN_CHECK; /* there is no rate to compare with */
-    e->candidate->is_tried = true;
-    e->candidate->is_unfinished = false;
-    if (!table_fill(s->table, e->candidate, stage.column, stage.depth, s->failure))
-        return false;
-    const bool good
-        = e->candidate->is_refused
-          || (fill_outlasting_controls(s, e->candidate, stage)
-              && named_leader_fill(s->table, e->candidate, stage.column, stage.depth, s->failure)
-              && confirm_new_problems(s, e->candidate, stage.column));
-    e->score = rule_score(s->table, e->candidate, s->aim);
+    struct trial_result **result = &candidate->results[trial][depth == DEPTH_VERIFY];
+    if (*result == NULL)
+        *result = result_create(&search->bench);
+    candidate->pace.timeout = times_timeout(s);
+    candidate->pace.size
+        = search->bench.ranges.count > 0 ? value_ranges_timeout(&search->bench.ranges, s) : 0;
+    (*result)->depth = depth;
+    struct result_job job
+        = {&search->bench, s, &candidate->pace, *result, depth, .failure = failure};
+    job.alter = candidate->completes_lists ? listed_nodes_complete : NULL;
+    job.alter_context = &search->bench;
+    const bool good = search->trials[trial].measure(&job, &search->trials[trial]);
+    scenario_free(s);
     return good;
 }
 
-static void add_entry(struct search *s, struct candidate *candidate)
+unsigned search_add_trial(struct advice_search *search, const struct trial *trial)
 {
-    for (size_t i = 0; i < s->entry_count; i++)
-        if (s->entries[i].candidate == candidate)
-            return;
-    const struct entry e = {candidate, .score = rule_score(s->table, candidate, s->aim)};
-    ARRAY_APPEND(NULL, s->entries, s->entry_count, e);
+    if (search->trial_count == TRIALS_MAX)
+        return TRIALS_MAX;
+    search->trials[search->trial_count] = *trial;
+    return search->trial_count++;
 }
 
-/* Of candidates with the same score, the earlier one wins. So the first one stays unless it is
- * beaten. */
-static struct entry *leading_entry(const struct search *s)
+unsigned search_candidates_tried(const struct advice_search *search)
 {
-    struct entry *best = s->entries;
-    for (struct entry *e = s->entries + 1; e < s->entries + s->entry_count; e++)
-        if (score_is_better(&e->score, &best->score))
-            best = e;
-    return best;
+    unsigned count = 0;
+    for (const struct candidate *candidate = search->present->next; candidate != NULL;
+         candidate = candidate->next)
+        count += candidate->is_tried && !candidate->is_refused;
+    return count;
 }
 
-static bool has_passed(const struct search *s, const struct candidate *candidate, unsigned first,
-                       unsigned end)
+/* ---- The present settings -------------------------------------------------------------------- */
+
+static bool is_too_busy(const struct advice_search *search, unsigned trial)
 {
-    for (unsigned i = first; i < end; i++)
-        if (!candidate_has_depth(candidate, s->stages[i].column, s->stages[i].depth))
-            return false;
-    return true;
+    return rule_count(search, search->present, trial, SYMPTOM_TOO_BUSY).failing > 0;
 }
 
-/* Aim: the end of the budget does not lose the best candidate so far. Candidates that have passed
- * their first runs may use half of the reserve. */
-static bool can_afford(const struct search *s, const struct entry *e)
+/* Bits for the ranks of the symptoms that the candidate has in the trial. */
+static unsigned ranks_in(const struct advice_search *search, const struct candidate *candidate,
+                         unsigned trial)
 {
-    const struct budget *budget = s->table->bench.budget;
-    const unsigned end = e->stage < s->sample_count ? e->stage + 1 : s->stage_count;
-    if (has_passed(s, e->candidate, e->stage, end))
+    unsigned ranks = 0;
+    for (unsigned symptom = 0; symptom < search->bench.symptoms.count; symptom++)
+        if (rule_count(search, candidate, trial, symptom).failing > 0)
+            ranks |= 1u << search->bench.symptoms.all[symptom].rank;
+    return ranks;
+}
+
+/* More runs confirm that the present settings are worse than the reference: much worse, or less
+ * safe at all. */
+static bool compare_with_reference(struct advice_search *search, unsigned trial,
+                                   struct failure *failure)
+{
+    bool is_close = false;
+    if (ranks_in(search, search->present, trial) == 0)
         return true;
-    if (e->stage < s->sample_count && s->stages[e->stage].column == COLUMN_RATE)
-        return !rates_are_spent(s->table);
-    return budget->left > (e->stage < s->screen_count ? budget->kept : budget->kept / 2);
-}
-
-/* The first entry is the best candidate so far. It is never out, because it needs no change. */
-static bool find_best(struct search *s, struct candidate **best)
-{
-    struct advice_table *t = s->table;
-    while (s->entries->stage < s->sample_count && *best != t->present)
-        if (!advance(s, s->entries))
-            return false;
-    s->entries->score.is_out = false;
-    for (struct entry *e = leading_entry(s); e != s->entries; e = leading_entry(s)) {
-        progress_say(t->request.progress, "tried %s",
-                     phrase_counted(table_candidates_tried(t), "change").text);
-        if (!can_afford(s, e)) {
-            t->bench.budget->untried |= 1u << PART_FIXES;
-            e->score.is_out = e->candidate->is_unfinished = true;
-        } else if (e->stage == s->sample_count) {
-            *best = e->candidate;
-            return true;
-        } else if (!advance(s, e)) {
-            return false;
-        }
-    }
-    return true;
-}
-
-static bool is_allowed(const struct search *s, const struct adjustment *adjustment)
-{
-    if (s->allowance.only_corrections)
-        return adjustment->fix.corrects_bug;
-    if (adjustment->is_for_storm && !s->allowance.storm_timeouts)
+    if (!search_fill(search, search->reference, trial, DEPTH_SAMPLE, failure))
         return false;
-    if (adjustment->range != NULL || s->aim.rounds_up)
-        return adjustment->range != NULL && s->allowance.values;
-    if (is_layout(adjustment))
-        return s->allowance.layouts;
-    return !adjustment->is_heavy || s->allowance.weakens;
-}
-
-static void add_successors(struct search *s, const struct candidate *candidate,
-                           bool (*holds)(const struct adjustment *adjustment))
-{
-    struct advice_table *t = s->table;
-    for (const struct adjustment *a = t->adjustments; a < t->adjustments + t->adjustment_count; a++)
-        if (is_allowed(s, a) && (holds == NULL || holds(a)))
-            add_entry(s, candidate_with(t, candidate, a));
-}
-
-static void begin(struct search *s, struct candidate *champion)
-{
-    s->entry_count = 0;
-    add_entry(s, champion);
-}
-
-static bool improve(struct search *s, struct candidate **best)
-{
-    for (const struct candidate *before = NULL; before != *best;) {
-        before = *best;
-        begin(s, *best);
-        for (unsigned i = 0; i < before->adjustment_count && before->adjustment_count > 1; i++)
-            add_entry(s, candidate_keeping(s->table, before, ~(1u << i)));
-        add_successors(s, before, NULL);
-        if (!find_best(s, best))
-            return false;
+    for (unsigned symptom = 0; symptom < search->bench.symptoms.count; symptom++) {
+        const struct count own = rule_count(search, search->present, trial, symptom);
+        const struct count usual = rule_count(search, search->reference, trial, symptom);
+        const double factor = search->bench.symptoms.all[symptom].rank == RANK_SAFETY ? 1 : MUCH;
+        is_close
+            |= (double) own.failing > factor * (double) usual.failing && own.failing < own.runs;
     }
-    return true;
+    return !is_close
+           || (search_fill(search, search->present, trial, DEPTH_VERIFY, failure)
+               && search_fill(search, search->reference, trial, DEPTH_VERIFY, failure));
 }
 
-/* Aim: an adjustment that changes no run is not worth pairing. */
-static bool find_effect(struct search *s, struct candidate *candidate, bool *has_effect)
+static bool has_goal_on_failover(const struct advice_search *search)
 {
-    struct advice_table *t = s->table;
-    uint64_t own_findings = 0;
-    for (unsigned i = 0; i < t->finding_count; i++)
-        own_findings |= rule_is_own(t, &t->findings[i]) ? s->aim.asked & FINDING_BIT(i) : 0;
-    const uint64_t question = own_findings != 0 ? own_findings : s->aim.asked;
-    *has_effect = false;
-    for (unsigned i = 0; i < t->finding_count && !*has_effect; i++) {
-        const struct finding *f = &t->findings[i];
-        const enum depth depth = f->column == COLUMN_RATE ? DEPTH_GLANCE : DEPTH_SCREEN;
-        const bool is_affordable
-            = candidate_has_depth(candidate, f->column, depth) || !budget_is_spent(t->bench.budget);
-        if ((question & FINDING_BIT(i)) == 0 || !is_affordable)
-            continue;
-        if (!table_fill(t, candidate, f->column, depth, s->failure))
-            return false;
-        const struct cell *own = candidate->cells[f->column][0],
-                          *now = t->present->cells[f->column][0];
-        *has_effect
-            = !candidate->is_refused
-              && (own->digest != now->digest || rule_grade(t, candidate, f, false) < GRADE_REMAINS);
-    }
-    return true;
-}
-
-/* The other values are fine tuning, which improve() adds afterwards. */
-static bool is_worth_pairing(const struct adjustment *adjustment)
-{
-    return adjustment->range == NULL || adjustment->is_main || adjustment->is_default;
-}
-
-/* Aim: settings that do not fail over need no guard, but their repair may. */
-static bool may_guard_repair(const struct advice_table *t, const struct adjustment *adjustment)
-{
-    return fix_changes_value(&adjustment->fix.changes, "workload.guard") != NULL
-           && rule_lacks_failover(t, COLUMN_CRASH);
-}
-
-static bool add_pairs(struct search *s, const struct candidate *start)
-{
-    struct advice_table *t = s->table;
-    for (const struct adjustment *a = t->adjustments; a < t->adjustments + t->adjustment_count;
-         a++) {
-        const bool is_first = a->range == NULL || a->is_default;
-        if (!is_first || !is_allowed(s, a))
-            continue;
-        bool has_effect = may_guard_repair(t, a);
-        if (!has_effect && !find_effect(s, candidate_with(t, start, a), &has_effect))
-            return false;
-        if (has_effect)
-            add_successors(s, candidate_with(t, start, a), is_worth_pairing);
-    }
-    return true;
-}
-
-/* Aim: a fix can need another adjustment, as fencing needs tokens that survive a restart. So it is
- * tried after each adjustment that changes it, even if neither has an effect alone. */
-static void add_dependent_pairs(struct search *s, const struct candidate *start)
-{
-    struct advice_table *t = s->table;
-    const struct adjustment *end = t->adjustments + t->adjustment_count;
-    for (const struct adjustment *a = t->adjustments; a < end; a++) {
-        if (a->fix.recipe == RECIPE_NONE || !is_allowed(s, a))
-            continue;
-        for (const struct adjustment *first = t->adjustments; first < end; first++) {
-            if (!is_allowed(s, first) || !is_worth_pairing(first))
-                continue;
-            const struct candidate *candidate = candidate_with(t, start, first);
-            if (candidate_changes_fix(t, candidate, a))
-                add_entry(s, candidate_with(t, candidate, a));
-        }
-    }
-}
-
-static bool is_shorter_main(const struct adjustment *adjustment)
-{
-    return adjustment->is_main && !adjustment->is_longer;
-}
-
-static bool leaves_problems(const struct search *s, const struct candidate *candidate)
-{
-    const struct candidate_score score = rule_score(s->table, candidate, s->aim);
-    for (enum rank rank = 0; rank < RANK_COUNT; rank++)
-        if (score.asked[rank] > 0)
+    for (unsigned symptom = 0; symptom < search->bench.symptoms.count; symptom++)
+        if (search->bench.symptoms.all[symptom].is_of_failover)
             return true;
     return false;
 }
 
-/* Aim: a failover can be the sum of two waits, of which neither alone can meet a goal. Tries the
- * lowest value of each other range with the shorter timeouts; improve() then raises it again. */
-static bool shorten_two(struct search *s, struct candidate **best)
+/* Whether the present settings need the trial to explain a problem of the scenario. */
+static bool needs_evidence(const struct advice_search *search, unsigned trial)
 {
-    struct advice_table *t = s->table;
-    const struct candidate *before = *best;
-    const struct value_range *range = t->bench.ranges.all;
-    if (!t->reach.is_short || !leaves_problems(s, before))
-        return true;
-    begin(s, *best);
-    for (const struct adjustment *a = t->adjustments; a < t->adjustments + t->adjustment_count;
-         a++) {
-        const bool is_lowest = a->range != NULL && a->range != range;
-        if (is_lowest && !a->is_longer && is_allowed(s, a))
-            add_successors(s, candidate_with(t, before, a), is_shorter_main);
-        if (is_lowest)
-            range = a->range;
+    const unsigned ranks = ranks_in(search, search->present, TRIAL_WRITTEN);
+    const bool has_frequent = search->trials[search->trial_count - 1].role == ROLE_OWN;
+    if (trial == TRIAL_LONGER || trial == TRIAL_MEANWHILE)
+        return ranks != 0 || has_frequent;
+    const bool is_grave = (ranks & ((1u << RANK_GOAL) - 1)) != 0;
+    const bool has_expectations = search->bench.scenario->expectation_count > 0;
+    return is_grave || has_expectations || has_frequent;
+}
+
+/* Whether the timeout is far from any sensible one, so that it must change in any case. */
+static bool is_absurd(const struct advice_search *search)
+{
+    const double ratio
+        = (double) search->present->pace.timeout / (double) search->reference->pace.timeout;
+    return rule_count(search, search->present, TRIAL_CHECK, SYMPTOM_RANGE).failing > 0
+           && fmax(ratio, 1 / ratio) > MUCH * MUCH;
+}
+
+bool search_is_too_large(struct advice_search *search, bool *is_too_large, struct failure *failure)
+{
+    if (!search_fill(search, search->present, TRIAL_WRITTEN, DEPTH_SCREEN, failure))
+        return false;
+    *is_too_large = candidate_result(search->present, TRIAL_WRITTEN)->problems.runs == 0
+                    && rule_count(search, search->present, TRIAL_CHECK, SYMPTOM_RANGE).failing == 0;
+    return true;
+}
+
+/* Such settings would spend the budget in this trial, and show nothing more. */
+static bool is_masked(const struct advice_search *search, unsigned trial)
+{
+    const bool is_standard = search->trials[trial].role == ROLE_STANDARD;
+    const bool is_other_failure = is_standard && trial != TRIAL_CHECK && trial != TRIAL_CRASH;
+    const bool never_works
+        = rule_never_works(search, search->present) && search->reference != search->present;
+    const bool shows_nothing = never_works || is_absurd(search) || is_too_busy(search, TRIAL_CRASH);
+    return is_too_busy(search, TRIAL_WRITTEN) || (is_other_failure && shows_nothing);
+}
+
+/* Whether each run so far has an election storm. More runs could only add a rare safety problem,
+ * which a shipped algorithm with a quorum does not have, or the verdict on an open goal. */
+static bool is_plain_storm(const struct advice_search *search, unsigned trial)
+{
+    const struct scenario *s = search->bench.scenario;
+    const struct count storms = rule_count(search, search->present, trial, SYMPTOM_STORM);
+    const bool is_safe = scenario_natural_guard(s) == GUARD_QUORUM && plugin_origin_of(s) == NULL
+                         && workload_asks_majority(&s->workload);
+    bool are_goals_known = true;
+    for (unsigned i = SYMPTOM_FIRST_GOAL;
+         i < SYMPTOM_FIRST_GOAL + search->bench.symptoms.goals.count; i++) {
+        const struct symptom *goal = &search->bench.symptoms.all[i];
+        const bool has_failed
+            = rule_count(search, search->present, TRIAL_WRITTEN, i).failing >= EVIDENCE_RUNS;
+        are_goals_known &= goal->goal->kind != USER_OBJECTIVE
+                           && (has_failed || goal->problem == PROBLEM_VIOLATION);
     }
-    return find_best(s, best) && (*best == before || improve(s, best));
+    return storms.runs > 0 && storms.failing == storms.runs && is_safe && are_goals_known;
 }
 
-/* The adjustment from an absurd timeout to the usual one, which is the first in its range; or
- * NULL. */
-static const struct adjustment *way_back(const struct advice_table *t)
+/* Runs without any fault, loss, goal or problem are all alike. */
+static bool needs_verification(const struct advice_search *search, unsigned trial)
 {
-    const struct value_ranges *l = &t->bench.ranges;
-    const bool is_own_setting = l->count > 0 && l->all[0].setting.present.min > 0; /* not derived */
-    if (!is_own_setting || l->is_limited || !value_ranges_is_absurd(l, l->all[0].present))
-        return NULL;
-    for (const struct adjustment *a = t->adjustments; a < t->adjustments + t->adjustment_count; a++)
-        if (a->range == l->all)
-            return a;
-    return NULL;
-}
-
-static bool is_switch(const struct adjustment *adjustment)
-{
-    return adjustment->is_switch;
-}
-
-/* Aim: a longer timeout only hides a symptom that it keeps in a standard failure. A switch that
- * removes both takes its place, even a costly one such as an upgrade. It is no addition. */
-static bool replace_timeouts(struct search *s, struct candidate **best)
-{
-    const struct candidate *before = *best;
-    const uint64_t others = s->aim.others, hidden = rule_hidden_by(s->table, before);
-    if (hidden == 0)
-        return true;
-    s->aim.others |= hidden;
-    list_stages(s);
-    begin(s, *best);
-    add_successors(s, candidate_keeping(s->table, before, adjustments_that(before, is_not_longer)),
-                   is_switch);
-    const bool good = find_best(s, best);
-    s->aim.others = others;
-    list_stages(s);
-    return good && (*best == before || improve(s, best));
-}
-
-/* Aim: a margin is a larger value, and no reason for another switch. */
-static bool round_up(struct search *s, struct candidate **best)
-{
-    if (adjustments_that(*best, is_in_range) == 0)
-        return true;
-    s->aim.rounds_up = true;
-    list_stages(s);
-    const bool good = improve(s, best);
-    s->aim.rounds_up = false;
-    return good;
-}
-
-/* Aim: each adjustment is needed for the question, or for the outage of its storm. Other problems
- * only decide between fixes. */
-static bool drop_unneeded(struct search *s, struct candidate **best)
-{
-    const uint64_t of_storm = s->aim.others & rule_findings(s->table, STANDING_ASKED);
-    if (s->aim.others == of_storm || (*best)->adjustment_count < 2)
-        return true;
-    const struct aim aim = s->aim;
-    const struct allowance allowance = s->allowance;
-    s->aim.others = of_storm;
-    s->aim.rounds_up = true; /* keeps the margin, and adds no switch */
-    s->allowance.values = false;
-    list_stages(s);
-    const bool good = improve(s, best);
-    s->aim = aim;
-    s->allowance = allowance;
-    return good;
-}
-
-static bool try_pairs(struct search *s, struct candidate **best)
-{
-    struct candidate *start = *best;
-    const struct adjustment *back = way_back(s->table);
-    begin(s, start);
-    add_successors(s, start, NULL);
-    /* Aim: spend no runs on an absurd timeout, which hides the effect of other adjustments. */
-    if (back != NULL)
-        add_successors(s, candidate_with(s->table, start, back), NULL);
-    else if (!add_pairs(s, start))
+    const struct scenario *s = search->bench.scenario;
+    if (is_too_busy(search, trial) || is_absurd(search) || is_plain_storm(search, trial))
         return false;
-    add_dependent_pairs(s, back != NULL ? candidate_with(s->table, start, back) : start);
-    if (!find_best(s, best) || (*best != start && !improve(s, best)) || !shorten_two(s, best))
-        return false;
-    return *best == start
-           || (replace_timeouts(s, best) && round_up(s, best) && drop_unneeded(s, best));
+    if (trial == TRIAL_WRITTEN)
+        return has_any_fault(s) || scenario_loses_messages(s)
+               || search->bench.symptoms.goals.count > 0
+               || ranks_in(search, search->present, trial) != 0;
+    return search->trials[trial].role == ROLE_OWN
+           || result_may_be_slow(candidate_result(search->present, trial))
+           || (trial == TRIAL_CRASH && has_goal_on_failover(search));
 }
 
-static bool try_one_more(struct search *s, struct candidate **best)
+/* Settings that do not work, or have storms, must change whatever their rate is. */
+static bool measure_present_rate(struct advice_search *search, struct failure *failure)
 {
-    struct advice_table *t = s->table;
-    begin(s, *best);
-    for (const struct adjustment *a = t->adjustments; a < t->adjustments + t->adjustment_count;
-         a++) {
-        if (!is_allowed(s, a) || fix_changes_share_keys(&a->fix.changes, &(*best)->changes))
+    /* The limits of --vary may allow no sensible timeout. */
+    const bool gets_replaced = is_absurd(search) && !search->bench.ranges.is_limited;
+    if (is_too_busy(search, TRIAL_WRITTEN) || gets_replaced
+        || rule_never_works(search, search->present))
+        return true;
+    const bool looks = (search->request.only_looks_at_rate || rule_storm_comes_first(search))
+                       && !search->bench.limit.is_objective;
+    if (!search_fill(search, search->present, TRIAL_RATE, looks ? DEPTH_SCREEN : DEPTH_SAMPLE,
+                     failure))
+        return false;
+    search->bench.present_per_day
+        = rule_count(search, search->present, TRIAL_RATE, SYMPTOM_FALSE_FAILOVERS).amount;
+    return true;
+}
+
+static bool measure_present_in(struct advice_search *search, unsigned trial,
+                               struct failure *failure)
+{
+    const enum trial_role role = search->trials[trial].role;
+    if (role == ROLE_EVIDENCE && !needs_evidence(search, trial))
+        return true;
+    if (trial == TRIAL_RATE)
+        return measure_present_rate(search, failure);
+    if (is_masked(search, trial))
+        return search->reference == search->present
+               || search_fill(search, search->reference, trial, DEPTH_SAMPLE, failure);
+    if (!search_fill(search, search->present, trial, DEPTH_SCREEN, failure))
+        return false;
+    if (trial == TRIAL_LONGER || trial == TRIAL_MEANWHILE)
+        return true; /* see search_sample_margins() */
+    if (!search_fill(search, search->present, trial, DEPTH_SAMPLE, failure))
+        return false;
+    if (needs_verification(search, trial)
+        && !search_fill(search, search->present, trial, DEPTH_VERIFY, failure))
+        return false;
+    return role != ROLE_STANDARD || compare_with_reference(search, trial, failure);
+}
+
+static bool measure_present(struct advice_search *search, bool late, struct failure *failure)
+{
+    struct budget *budget = search->bench.budget;
+    for (unsigned trial = 0; trial < search->trial_count; trial++) {
+        if (search->trials[trial].is_late != late)
             continue;
-        struct candidate *candidate = candidate_with(t, *best, a);
-        if (fix_changes_include(&candidate->changes, &(*best)->changes))
-            add_entry(s, candidate);
+        if (trial > TRIAL_CRASH && budget_is_spent(budget))
+            budget->untried |= 1u << search->trials[trial].part;
+        else if (!measure_present_in(search, trial, failure))
+            return false;
     }
-    return find_best(s, best);
+    if (!late && !rates_find_everyday_problems(search, failure))
+        return false;
+    rule_list_findings(search, late);
+    return true;
 }
 
-/* What the fresh seeds show can make another candidate the best, so the strategy then begins again.
- * It repeats no run. */
-static bool search_with(bool (*strategy)(struct search *s, struct candidate **best),
-                        struct search *s, struct candidate **best)
+/* ---- The choice ------------------------------------------------------------------------------ */
+
+static struct reach reach_of(const struct advice_search *search)
 {
-    struct candidate *start = *best, *verified;
-    bool good = true;
-    do {
-        verified = *best;
-        *best = start;
-        list_stages(s);
-        good = strategy(s, best);
-        struct entry winner = {*best, .stage = s->sample_count};
-        while (good && *best != start && winner.stage < s->stage_count)
-            good = advance(s, &winner);
-    } while (good && *best != start && *best != verified);
-    free(s->entries);
-    return good;
+    struct reach reach = {.is_shorter = search->request.preferred != NULL};
+    bool has_worse = false;
+    for (const struct finding *f = search->findings; f < search->findings + search->finding_count;
+         f++) {
+        const struct symptom *s = symptom_of(search, f);
+        reach.outlasts_stalls
+            |= f->standing != STANDING_NORMAL && symptom_is_false_failover(f->symptom)
+               && (search->bench.ranges.has_stalls || search->bench.ranges.fails_rate);
+        const bool is_safety_goal = s->goal != NULL && s->rank == RANK_SAFETY;
+        has_worse
+            |= f->standing == STANDING_ASKED && (is_safety_goal || rule_blocks_failover(search, f));
+        reach.has_storm |= f->standing == STANDING_ASKED && f->symptom == SYMPTOM_STORM
+                           && f->trial == TRIAL_WRITTEN;
+        if (f->standing != STANDING_ASKED || !symptom_is_demand(s))
+            continue;
+        reach.is_longer = true;
+        reach.is_short |= s->problem == PROBLEM_OUTAGE;
+    }
+    reach.is_shorter |= reach.is_short;
+    /* Aim: safety and the repair come first. Very long timeouts fix neither, and cost many runs. */
+    reach.outlasts_stalls &= !has_worse;
+    return reach;
 }
 
-bool search_pairs(struct advice_table *t, struct aim aim, struct allowance allowance,
-                  struct candidate **best, struct failure *failure)
+/* Aim: safety first. A protection goes only if the cluster stays down with it. */
+static bool stays_down(const struct advice_search *search, uint64_t findings)
 {
-    return search_with(try_pairs, &(struct search){t, aim, allowance, .failure = failure}, best);
+    for (unsigned i = 0; i < search->finding_count; i++)
+        if ((findings & FINDING_BIT(i)) != 0 && rule_blocks_failover(search, &search->findings[i]))
+            return true;
+    return is_absurd(search)
+           && rule_count(search, search->reference, TRIAL_CRASH, SYMPTOM_STAYS_DOWN).failing > 0;
 }
 
-bool search_steps(struct advice_table *t, struct aim aim, struct allowance allowance,
-                  struct candidate **best, struct failure *failure)
+static bool leaves_storm(const struct advice_search *search)
 {
-    return search_with(improve, &(struct search){t, aim, allowance, .failure = failure}, best);
+    for (const struct finding *f = search->findings; f < search->findings + search->finding_count;
+         f++)
+        if (f->trial == TRIAL_WRITTEN && f->symptom == SYMPTOM_STORM)
+            return rule_grade(search, search->choice, f, false) != GRADE_GONE;
+    return false;
 }
 
-bool search_one_more(struct advice_table *t, struct aim aim, struct allowance allowance,
-                     struct candidate **best, struct failure *failure)
+/* Aim: a longer timeout that failed its first few runs by chance still gets its turn, if the rate
+ * of the choice is too high. */
+static bool retry_longer_timeouts(struct advice_search *search, struct aim aim,
+                                  struct allowance allowance, struct failure *failure)
 {
-    return search_with(try_one_more, &(struct search){t, aim, allowance, .failure = failure}, best);
+    constexpr unsigned RETRIED_MAX = 2;
+    if (!rates_are_among(search, aim.asked) || !candidate_waits_longer(search->choice)
+        || !candidate_fails_rate(search, search->choice))
+        return true;
+    double size = 0;
+    for (unsigned i = 0; i < search->choice->adjustment_count; i++)
+        if (search->choice->adjustments[i]->is_main)
+            size = search->choice->adjustments[i]->size;
+    unsigned retried = 0;
+    for (const struct adjustment *a = search->adjustments;
+         a < search->adjustments + search->adjustment_count; a++) {
+        const bool is_next = a->is_main && a->is_longer && a->size > size;
+        if (!is_next || retried == RETRIED_MAX || budget_is_spent(search->bench.budget))
+            continue;
+        retried++;
+        if (!search_fill(search, candidate_with(search, search->choice, a), TRIAL_WRITTEN,
+                         DEPTH_SAMPLE, failure))
+            return false;
+    }
+    return retried == 0 || search_steps(search, aim, allowance, &search->choice, failure);
+}
+
+static bool find_choice(struct advice_search *search, struct failure *failure)
+{
+    const uint64_t others = rule_findings(search, STANDING_OTHER) & ~rule_set_aside(search);
+    struct aim aim = {.asked = rule_findings(search, STANDING_ASKED) & ~rule_set_aside(search),
+                      .needs_margin = true};
+    /* Aim: of two fixes, the one that also removes a warning of `conclave check` wins. */
+    for (unsigned i = 0; i < search->finding_count; i++)
+        if (search->findings[i].trial == TRIAL_CHECK
+            && search->findings[i].symptom != SYMPTOM_RANGE)
+            aim.others |= others & FINDING_BIT(i);
+    /* Aim: of two fixes for a storm, the one that also ends the long outage wins. */
+    const uint64_t beside_storm = rule_findings(search, STANDING_ASKED) & rule_beside_storm(search);
+    for (unsigned i = 0; i < search->finding_count; i++)
+        if (search->findings[i].trial == TRIAL_WRITTEN
+            && search->findings[i].symptom == SYMPTOM_LONG_OUTAGE)
+            aim.others |= beside_storm & FINDING_BIT(i);
+    if (aim.asked == 0 && search->request.preferred == NULL)
+        return true;
+    /* Aim: correct a bug that has a part in the problem, even if another change would hide it. */
+    if (!search_steps(search, aim, (struct allowance){.only_corrections = true}, &search->choice,
+                      failure))
+        return false;
+    aim.kept = search->choice;
+    struct allowance all
+        = {true, aim.asked != 0, .weakens = stays_down(search, aim.asked | others)};
+    struct candidate *start = search->choice;
+    if (!search_pairs(search, aim, all, &search->choice, failure))
+        return false;
+    /* Aim: a timeout beyond the usual range is for a storm that nothing else ends. */
+    all.storm_timeouts = search->reach.has_storm && leaves_storm(search);
+    if (all.storm_timeouts) {
+        search->choice = start;
+        if (!search_pairs(search, aim, all, &search->choice, failure))
+            return false;
+    }
+    if (!retry_longer_timeouts(search, aim, all, failure))
+        return false;
+    /* Aim: a fix keeps the recovery if it can. The adjustment that restores it can need a second
+     * one, as another replica can need a longer timeout. */
+    const bool costs_recovery = rule_score(search, search->choice, aim).asked[RANK_DOWN]
+                                > rule_score(search, search->present, aim).asked[RANK_DOWN];
+    return !costs_recovery || search_pairs(search, aim, all, &search->choice, failure);
+}
+
+/* Aim: a cost is what the choice makes worse. Where it looks worse than the reference, which stood
+ * in for the present settings, these run after all. */
+static bool confirm_costs(struct advice_search *search, struct failure *failure)
+{
+    const struct candidate_judgement j = rule_judge(search, search->choice), none = {0};
+    const uint64_t trials = candidate_judgement_adds(&j, &none, SYMPTOM_FIRST_GOAL);
+    if (rule_never_works(search, search->present) || is_too_busy(search, TRIAL_WRITTEN)
+        || is_too_busy(search, TRIAL_CRASH))
+        return true;
+    for (unsigned trial = TRIAL_CRASH; trial < search->trial_count; trial++) {
+        if ((trials & TRIAL_BIT(trial)) == 0 || search->present->results[trial][0] != NULL)
+            continue;
+        if (!search_fill(search, search->present, trial, DEPTH_SAMPLE, failure))
+            return false;
+        rule_list_unsafe(search, trial);
+    }
+    return true;
+}
+
+static void note_fixes(struct advice_search *search, const struct candidate *candidate,
+                       bool accepts_outlasting)
+{
+    for (struct finding *f = search->findings; f < search->findings + search->finding_count; f++) {
+        const bool is_measured = candidate_has_depth(candidate, f->trial, DEPTH_SAMPLE);
+        if (f->fix == NULL && is_measured
+            && rule_grade(search, candidate, f, accepts_outlasting) < GRADE_REMAINS)
+            f->fix = candidate;
+        /* The store's own outage, and a timeout that the scenario needs, are nobody's error. */
+        const bool is_excusable = f->symptom == SYMPTOM_STORE || f->symptom == SYMPTOM_RANGE;
+        if (is_excusable && f->fix == NULL && !budget_left_out(search->bench.budget, PART_FIXES))
+            f->standing = STANDING_NORMAL;
+    }
+}
+
+static void withhold_guess(struct advice_search *search)
+{
+    const struct fix_changes *changes
+        = search->choice != search->present ? &search->choice->changes : NULL;
+    const struct scenario *s = search->bench.scenario;
+    /* Runs that lack a part of the incident are no reason to keep the settings, either. */
+    const bool is_guess = (changes == NULL && scenario_provenance(s)->observed.unexplained != NULL)
+                          || change_rests_on_guess(s, &search->bench.ranges.space, changes,
+                                                   candidate_waits_longer(search->choice));
+    /* A stall that the user states does not depend on the logs. */
+    if (search->request.stall > 0 || !is_guess)
+        return;
+    search->fidelity = FIDELITY_ASSUMED;
+    search->withheld = changes != NULL ? search->choice : NULL;
+    search->choice = search->present;
+}
+
+/* A wind-down is a fact of the user's program, and so no adjustment. But it can be the bug. */
+static bool try_prompt_stop(struct advice_search *search, struct failure *failure)
+{
+    const struct finding *worst = rule_worst_problem(search);
+    const bool is_unsafe = worst != NULL && symptom_of(search, worst)->rank == RANK_SAFETY;
+    if (!is_unsafe || distribution_upper(&search->bench.scenario->workload.wind_down) == 0)
+        return true;
+    search->prompt_stop = candidate_altered(
+        search, search->present, &(struct fix_changes){{{"workload.wind_down", "0s"}}, 1});
+    return search_fill(search, search->prompt_stop, worst->trial, DEPTH_VERIFY, failure);
+}
+
+bool search_choose(struct advice_search *search, struct failure *failure)
+{
+    if (!measure_present(search, false, failure))
+        return false;
+    const struct trial_result *written = candidate_result(search->present, TRIAL_WRITTEN);
+    const struct metric_info *preferred = search->request.preferred;
+    const bool is_shown
+        = preferred != NULL && result_mean(written, preferred) > 0
+          && (preferred->unit != UNIT_SECONDS || has_any_fault(search->bench.scenario));
+    search->preferred_trial = is_shown ? TRIAL_WRITTEN : TRIAL_CRASH;
+    search->fidelity = fidelity_of_runs(search->bench.scenario, &written->problems,
+                                        problems_have(&written->problems, PROBLEM_STAYS_DOWN));
+    search->bench.ranges.fails_rate = rates_are_question(search);
+    search->reach = reach_of(search);
+    adjustments_add_values(search, search->reach);
+    if (search->fidelity <= FIDELITY_OTHER_COUNTS) {
+        if (!find_choice(search, failure))
+            return false;
+        if (!rule_choice_helps(search))
+            search->choice = search->present;
+        if (!rates_measure_choice(search, failure) || !confirm_costs(search, failure)
+            || !try_prompt_stop(search, failure))
+            return false;
+        withhold_guess(search);
+        if (!search_undone(search, failure))
+            return false;
+    }
+    if (search->fidelity <= FIDELITY_OTHER_COUNTS)
+        note_fixes(search, search->choice, false);
+    sim_assert(!search->choice->is_refused);
+    search->verdict = rule_verdict(search);
+    return true;
+}
+
+bool search_sample_margins(struct advice_search *search, struct failure *failure)
+{
+    for (unsigned trial = TRIAL_LONGER; trial <= TRIAL_MEANWHILE; trial++) {
+        const bool is_shown = search->choice != search->present
+                              && candidate_has_depth(search->present, trial, DEPTH_SCREEN);
+        if (is_shown && !is_plain_storm(search, trial)
+            && !search_fill(search, search->present, trial, DEPTH_SAMPLE, failure))
+            return false;
+    }
+    return true;
+}
+
+/* ---- Further adjustments --------------------------------------------------------------------- */
+
+static bool has_safety_goal(const struct advice_search *search)
+{
+    for (const struct finding *f = search->findings; f < search->findings + search->finding_count;
+         f++)
+        if (symptom_of(search, f)->goal != NULL && symptom_of(search, f)->rank == RANK_SAFETY)
+            return true;
+    return false;
+}
+
+/* Aim: users can take an option without the earlier ones, so these must not hide its problems. */
+static bool try_alone(struct advice_search *search, const struct adjustment *adjustment,
+                      bool *is_safe, struct failure *failure)
+{
+    struct candidate *candidate = candidate_with(search, search->choice, adjustment);
+    const struct candidate_judgement chosen = rule_judge(search, search->choice);
+    *is_safe = true;
+    for (unsigned trial = TRIAL_WRITTEN; trial < search->trial_count && *is_safe; trial++) {
+        if (search->trials[trial].is_late || search->trials[trial].role == ROLE_EVIDENCE
+            || trial == TRIAL_RATE)
+            continue;
+        if (!search_fill(search, candidate, trial, DEPTH_SAMPLE, failure))
+            return false;
+        const struct candidate_judgement alone = rule_judge(search, candidate);
+        *is_safe = candidate_judgement_adds(&alone, &chosen, SYMPTOM_STAYS_DOWN) == 0;
+    }
+    return true;
+}
+
+/* Aim: an option passes the same trials as a choice. */
+static bool add_adjustment_for(struct advice_search *search, unsigned index, struct candidate **all,
+                               struct failure *failure)
+{
+    const struct finding *f = &search->findings[index];
+    const bool is_normal = f->standing == STANDING_NORMAL;
+    const bool is_own = f->standing == STANDING_ASKED && rule_is_own(search, f);
+    const bool is_asked = is_own && (rule_beside_storm(search) & FINDING_BIT(index)) == 0;
+    const bool is_down = rule_is_halted(search, f);
+    /* The choice has had all adjustments for its question, but no credit for outlasting a fault. */
+    struct aim aim = {FINDING_BIT(index), .base = *all, .accepts_outlasting = is_asked};
+    if (is_asked && (symptom_of(search, f)->rank != RANK_SAFETY || has_safety_goal(search)))
+        return true;
+    for (unsigned i = 0; i < search->finding_count; i++)
+        aim.asked |= search->findings[i].fix != NULL ? FINDING_BIT(i) : 0;
+    /* Nearly any cluster would survive more double failures with more machines. */
+    const bool may_grow = !is_normal || (is_down && !search->trials[f->trial].is_late);
+    const struct allowance allowance
+        = {!is_normal, may_grow, .weakens = !is_normal && rule_blocks_failover(search, f)};
+    struct candidate *candidate = *all;
+    if (!search_one_more(search, aim, allowance, &candidate, failure))
+        return false;
+    const bool helps
+        = candidate != *all && rule_grade(search, candidate, f, is_asked) < GRADE_REMAINS;
+    if (!helps || !rule_allows_addition(search, f, candidate, *all))
+        return true;
+    unsigned added = candidate->adjustment_count - 1;
+    while (added > 0 && candidate_has_adjustment(*all, candidate->adjustments[added]))
+        added--;
+    bool is_safe = true;
+    if (is_normal && !try_alone(search, candidate->adjustments[added], &is_safe, failure))
+        return false;
+    if (!is_safe)
+        return true;
+    search->additions[search->addition_count++]
+        = (struct addition){candidate, candidate->adjustments[added],     *all, f,
+                            is_asked,  .is_optional = is_own || is_normal};
+    note_fixes(search, candidate, is_asked);
+    *all = candidate;
+    return true;
+}
+
+static bool deserves_adjustment(const struct advice_search *search, const struct finding *f)
+{
+    /* The choice has had all adjustments for the rate, or is for a worse problem. */
+    if (f->trial == TRIAL_RATE)
+        return false;
+    const bool is_false = f->symptom == SYMPTOM_FALSE_FAILOVERS && search->trials[f->trial].is_idle;
+    const bool matters = symptom_of(search, f)->rank <= RANK_SERVICE || is_false;
+    const bool is_of_trial = f->trial >= TRIAL_CRASH && matters;
+    return f->standing != STANDING_NORMAL || (is_of_trial && !search->request.skips_normal);
+}
+
+bool search_add_adjustments(struct advice_search *search, struct failure *failure)
+{
+    static const enum finding_standing order[] = {STANDING_OTHER, STANDING_ASKED, STANDING_NORMAL};
+    struct candidate *all = search->choice;
+    if (!search_sample_margins(search, failure) || !measure_present(search, true, failure))
+        return false;
+    if (search->fidelity > FIDELITY_OTHER_COUNTS)
+        return true;
+    for (size_t k = 0; k < sizeof order / sizeof *order; k++)
+        for (unsigned i = 0; i < search->finding_count && search->addition_count < ADDITIONS_MAX;
+             i++) {
+            const struct finding *f = &search->findings[i];
+            const bool is_open = f->fix == NULL && f->standing == order[k];
+            if (!is_open || !deserves_adjustment(search, f)
+                || budget_is_spent(search->bench.budget))
+                continue;
+            if (!search_fill(search, all, f->trial, DEPTH_SAMPLE, failure))
+                return false;
+            note_fixes(search, all, false);
+            if (f->fix == NULL && !add_adjustment_for(search, i, &all, failure))
+                return false;
+        }
+    return true;
 }

@@ -41,18 +41,20 @@ static bool split_faults(const struct scenario *s, double time, struct fix_chang
     return strcmp(long_faults, "[]") != 0;
 }
 
-bool short_faults_fill(struct advice_table *t, struct candidate *candidate, unsigned column,
+bool short_faults_fill(struct advice_search *search, struct candidate *candidate, unsigned trial,
                        struct failure *failure)
 {
     struct fix_changes only_short, only_long;
     if (candidate->controls[CONTROL_LONG_FAULTS] == NULL) {
-        if (!split_faults(t->bench.scenario, rule_short_time(candidate), &only_short, &only_long,
-                          &t->arena))
+        if (!split_faults(search->bench.scenario, rule_short_time(candidate), &only_short,
+                          &only_long, &search->arena))
             return true;
-        candidate->controls[CONTROL_SHORT_FAULTS] = candidate_altered(t, t->present, &only_short);
-        candidate->controls[CONTROL_LONG_FAULTS] = candidate_altered(t, t->present, &only_long);
+        candidate->controls[CONTROL_SHORT_FAULTS]
+            = candidate_altered(search, search->present, &only_short);
+        candidate->controls[CONTROL_LONG_FAULTS]
+            = candidate_altered(search, search->present, &only_long);
     }
-    const enum depth depth = candidate_cell(t->present, column)->depth;
-    return table_fill(t, candidate->controls[CONTROL_SHORT_FAULTS], column, depth, failure)
-           && table_fill(t, candidate->controls[CONTROL_LONG_FAULTS], column, depth, failure);
+    const enum depth depth = candidate_result(search->present, trial)->depth;
+    return search_fill(search, candidate->controls[CONTROL_SHORT_FAULTS], trial, depth, failure)
+           && search_fill(search, candidate->controls[CONTROL_LONG_FAULTS], trial, depth, failure);
 }

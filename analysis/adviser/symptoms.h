@@ -1,4 +1,5 @@
-/* What a cell counts: the symptoms that every table knows, the user's goals, and the warnings. */
+/* What a result counts: the symptoms that every search knows, the user's goals, and the
+ * warnings. */
 #ifndef CONCLAVE_ADVISER_SYMPTOMS_H
 #define CONCLAVE_ADVISER_SYMPTOMS_H
 
@@ -19,7 +20,7 @@ enum rank {
     RANK_COUNT
 };
 
-/* X(NAME, rank, problem, words). cell.c and columns.c define them. */
+/* X(NAME, rank, problem, words). result.c and trials.c define them. */
 #define SYMPTOMS(X)                                                                                \
     X(VIOLATION, SAFETY, VIOLATION, "invariant violation")                                         \
     X(SPLIT_BRAIN, SAFETY, SPLIT_BRAIN, "split brain")                                             \

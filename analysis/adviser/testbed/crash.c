@@ -15,7 +15,7 @@
 
 struct round {
     const struct requirements *required;
-    struct trial_result *results;
+    struct injection_result *results;
 };
 
 /* ---- One crash ------------------------------------------------------------------------------- */
@@ -36,24 +36,24 @@ static bool try_crash(void *context, const struct testbed *testbed, size_t numbe
     static const struct region leader = {.name = "leader"};
     const struct round *r = context;
 
-    struct trial_result *result = &r->results[number];
+    struct injection_result *result = &r->results[number];
     struct failure_case loss = {CASE_MACHINE, .first = {&leader, NODE_NONE}};
-    struct trial trial = result->trial;
-    const sim_ns calm = trial.seed <= PATIENT_SEEDS ? trial_calm(testbed)
-                                                    : testbed->timeout / BRIEF_CALM_SHARE + 1;
+    struct injection injection = result->injection;
+    const sim_ns calm = injection.seed <= PATIENT_SEEDS ? injection_calm(testbed)
+                                                        : testbed->timeout / BRIEF_CALM_SHARE + 1;
     const bool names_machine = cluster_shares_machines(testbed->source);
     bool good = true, hit = false;
-    trial.failure = &loss;
+    injection.failure = &loss;
     for (unsigned attempt = 0; attempt < 2 && good && !hit && result->leader != NODE_NONE;
          attempt++) {
         if (names_machine)
             loss.first = target_machine(testbed->source, result->leader);
-        good = trial_wait(testbed, &trial, calm, r->required, result, failure);
+        good = injection_wait(testbed, &injection, calm, r->required, result, failure);
         hit = !names_machine || target_has(testbed->source, loss.first, result->leader);
     }
     if (!hit)
         result->leader = NODE_NONE;
-    result->trial.failure = NULL;
+    result->injection.failure = NULL;
     return good;
 }
 
@@ -85,14 +85,14 @@ static size_t list_trials(const struct testbed *testbed, const struct crash_samp
     const node_id likely = likely_leader(testbed, sample->starts);
     size_t count = 0;
     for (unsigned i = 0; i < affordable(testbed); i++) {
-        sample->results[count++] = (struct trial_result){
-            trial_plan(testbed, "", starts_settled(testbed), i + 1, 0), .leader = likely};
+        sample->results[count++] = (struct injection_result){
+            injection_plan(testbed, "", starts_settled(testbed), i + 1, 0), .leader = likely};
         for (node_id id = 0; id < testbed->source->nodes && i < START_TRIALS; id++) {
             const struct start *start = &sample->starts->of[id];
             const bool is_plain_seed = *start->setup == '\0' && i < start->count;
             if (start->count > 0 && !is_plain_seed)
                 sample->results[count++]
-                    = (struct trial_result){start_trial(testbed, start, i), .leader = id};
+                    = (struct injection_result){start_trial(testbed, start, i), .leader = id};
         }
     }
     return count;
@@ -105,17 +105,17 @@ static void find_percentiles(const struct testbed *testbed, const struct crash_s
         return;
     double *outages = arena_array(sample->arena, sample->count, sizeof *outages);
     for (size_t i = 0; i < sample->count; i++) {
-        const struct trial_result *result = &sample->results[i];
+        const struct injection_result *result = &sample->results[i];
         const bool stays_down = problems_have(&result->problems, PROBLEM_STAYS_DOWN);
-        outages[i] = stays_down ? (double) INFINITY : trial_outage(result);
+        outages[i] = stays_down ? (double) INFINITY : injection_outage(result);
     }
     qsort(outages, sample->count, sizeof *outages, seconds_ascending);
     crash->median = outages[sample->count / 2];
-    crash->bound = outages[sample->count - 1] + (double) trial_interval(testbed) / 1e9;
+    crash->bound = outages[sample->count - 1] + (double) injection_interval(testbed) / 1e9;
     /* Then only TCP's keep-alive frees the lock, and the trials cover too little of its period. */
     const struct scenario *s = testbed->source;
     if (lock_never_expires(s->algorithm, s->config))
-        crash->bound = fmax(crash->bound, (double) trial_silence(s) / 1e9);
+        crash->bound = fmax(crash->bound, (double) injection_silence(s) / 1e9);
 }
 
 bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sample,

@@ -31,7 +31,7 @@ struct crash_sample {
     const struct requirements *required; /* or NULL */
     struct arena *arena;
     /* Results. The trials have no `failure`: it is the loss of the machine of their `leader`. */
-    struct trial_result *results;
+    struct injection_result *results;
     size_t count;
 };
 bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sample,

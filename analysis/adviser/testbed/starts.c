@@ -24,8 +24,8 @@ struct search {
     const struct testbed *testbed;
     const struct requirements *required;
     struct failure *failure;
-    struct trial trial;      /* the present one */
-    struct setup_runs *runs; /* of its setup */
+    struct injection injection; /* the present one */
+    struct setup_runs *runs;    /* of its setup */
 };
 
 bool starts_cover(const struct starts *starts, const struct scenario *s, node_id id)
@@ -36,15 +36,16 @@ bool starts_cover(const struct starts *starts, const struct scenario *s, node_id
     return starts->of[id].count > 0 || !node_takes_part(s, id) || node_is_arbiter(s, id);
 }
 
-struct trial start_trial(const struct testbed *testbed, const struct start *start, unsigned number)
+struct injection start_trial(const struct testbed *testbed, const struct start *start,
+                             unsigned number)
 {
     sim_assert(start->count > 0);
-    return trial_plan(testbed, start->setup, start->ready, start->seeds[number % start->count].seed,
-                      number / start->count);
+    return injection_plan(testbed, start->setup, start->ready,
+                          start->seeds[number % start->count].seed, number / start->count);
 }
 
 /* Results list only the cluster's leaders, so this pauses `store_leader` and reads the target. */
-static bool find_store_leader(struct search *h, struct trial t, node_id *leader)
+static bool find_store_leader(struct search *h, struct injection t, node_id *leader)
 {
     char faults[2 * SETUP_TEXT_MAX];
     struct run_record record;
@@ -53,8 +54,8 @@ static bool find_store_leader(struct search *h, struct trial t, node_id *leader)
     (void) snprintf(faults, sizeof faults, "%s%s{at: %s, pause: store_leader}", t.setup,
                     *t.setup != '\0' ? ", " : "", exact_time(t.ready).text);
     t.setup = faults;
-    t.window = trial_round(h->testbed, 1);
-    const bool good = trial_simulate(h->testbed, &t, &record, h->failure);
+    t.window = injection_round(h->testbed, 1);
+    const bool good = injection_simulate(h->testbed, &t, &record, h->failure);
     const struct run_result *r = &record.result;
     for (uint32_t i = 0; good && i < r->fault_count; i++)
         if (r->faults[i].begin == t.ready && r->faults[i].target_count == 1)
@@ -66,7 +67,7 @@ static bool find_store_leader(struct search *h, struct trial t, node_id *leader)
 static bool keep(struct search *h, uint64_t seed)
 {
     const struct setup_run *result = &h->runs->of[seed - 1];
-    struct trial *t = &h->trial;
+    struct injection *t = &h->injection;
     t->seed = h->testbed->skipped_seeds + seed;
     h->starts->plain += *t->setup == '\0';
     h->starts->unstable += *t->setup == '\0' && result->leader == NODE_NONE;
@@ -88,10 +89,10 @@ static bool keep(struct search *h, uint64_t seed)
 static bool note_start(void *context, const struct run_record *record)
 {
     struct search *h = context;
-    const struct trial *t = &h->trial;
-    struct trial_result result;
+    const struct injection *t = &h->injection;
+    struct injection_result result;
     uint32_t leaderships = 0;
-    if (!trial_observe(t, record, h->required, &result, h->failure))
+    if (!injection_observe(t, record, h->required, &result, h->failure))
         return false;
     for (uint32_t i = 0; i < record->result.leadership_count; i++)
         leaderships += record->result.leaderships[i].end > t->ready;
@@ -110,7 +111,7 @@ static bool run_setup(struct search *h, const struct scenario *s, unsigned seeds
     char question[96];
     (void) snprintf(question, sizeof question,
                     "starts after %" PRIu64 ": %" PRId64 ", %u requirements", skipped,
-                    h->trial.ready, h->required != NULL ? h->required->count : 0);
+                    h->injection.ready, h->required != NULL ? h->required->count : 0);
     struct setup_runs own = {0}, *kept = cache_entry(budget->cache, s, question, sizeof own);
     h->runs = kept != NULL ? kept : &own;
     const unsigned known = h->runs->count < seeds ? h->runs->count : seeds;
@@ -126,8 +127,9 @@ static bool run_setup(struct search *h, const struct scenario *s, unsigned seeds
 
 static bool try_seeds(struct search *h, const char *setup, sim_ns ready, unsigned seeds)
 {
-    h->trial = (struct trial){NULL, setup, 0, ready, ready, .window = trial_calm(h->testbed)};
-    struct scenario *s = trial_scenario(h->testbed, &h->trial, h->failure);
+    h->injection
+        = (struct injection){NULL, setup, 0, ready, ready, .window = injection_calm(h->testbed)};
+    struct scenario *s = injection_scenario(h->testbed, &h->injection, h->failure);
     const bool good = s != NULL && run_setup(h, s, seeds);
     scenario_free(s);
     return good;
@@ -137,7 +139,7 @@ static bool try_seeds(struct search *h, const char *setup, sim_ns ready, unsigne
  * sentinels, have periods that do not scale with the timeouts. */
 static sim_ns rejoining(const struct testbed *testbed)
 {
-    const sim_ns window = trial_window(testbed);
+    const sim_ns window = injection_window(testbed);
     return testbed->source->services > 0 && window < MINUTE ? MINUTE : window;
 }
 
@@ -170,7 +172,7 @@ static void add_absence(char setup[SETUP_TEXT_MAX], const struct absence *away, 
 static bool try_failover(struct search *h, sim_ns at)
 {
     char setup[SETUP_TEXT_MAX] = "";
-    const sim_ns window = trial_window(h->testbed);
+    const sim_ns window = injection_window(h->testbed);
     struct absence away = {0};
     for (node_id id = 0; id < h->testbed->source->nodes && away.count < AWAY_MAX; id++)
         if (h->starts->of[id].count > 0)
@@ -186,7 +188,7 @@ static bool try_failover(struct search *h, sim_ns at)
 static bool try_newest_data(struct search *h, node_id member, node_id writer, sim_ns at)
 {
     char setup[SETUP_TEXT_MAX] = "";
-    const sim_ns window = trial_window(h->testbed);
+    const sim_ns window = injection_window(h->testbed);
     const uint32_t others = scenario_first_members(h->testbed->source) - 1;
     struct absence behind = {0}, rest = {0};
     if (others < 2 || others > AWAY_MAX || starts_cover(h->starts, h->testbed->source, member))
@@ -228,7 +230,7 @@ static uint32_t count_covered(const struct search *h)
 
 sim_ns starts_settled(const struct testbed *testbed)
 {
-    return trial_round(testbed, testbed->settled + testbed->timeout);
+    return injection_round(testbed, testbed->settled + testbed->timeout);
 }
 
 bool starts_find(struct starts *starts, const struct testbed *testbed, unsigned seeds,

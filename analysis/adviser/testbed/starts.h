@@ -3,8 +3,8 @@
 #ifndef CONCLAVE_ADVISER_TESTBED_STARTS_H
 #define CONCLAVE_ADVISER_TESTBED_STARTS_H
 
+#include "analysis/adviser/testbed/injection.h"
 #include "analysis/adviser/testbed/requirements.h"
-#include "analysis/adviser/testbed/trial.h"
 
 #define START_SEEDS 40u /* enough plain starts to find nearly all chance winners */
 #define START_TRIALS 8u /* of a failure, for each member as leader */
@@ -37,6 +37,7 @@ bool starts_find(struct starts *starts, const struct testbed *testbed, unsigned 
  * needs none. */
 bool starts_cover(const struct starts *starts, const struct scenario *s, node_id id);
 /* The member's trial with this number. Numbers from `count` on reuse the seeds at other phases. */
-struct trial start_trial(const struct testbed *testbed, const struct start *start, unsigned number);
+struct injection start_trial(const struct testbed *testbed, const struct start *start,
+                             unsigned number);
 
 #endif

@@ -1,4 +1,4 @@
-/* The adviser's answer as lines and as JSON, for `tune`, `review` and `survive`. The table's arena
+/* The adviser's answer as lines and as JSON, for `tune`, `review` and `survive`. The search's arena
  * owns all texts. */
 #ifndef CONCLAVE_OPERATE_ADVICE_ANSWER_H
 #define CONCLAVE_OPERATE_ADVICE_ANSWER_H
@@ -25,12 +25,12 @@ void adviser_add_budget_hint(struct advice_lines *lines, const struct adviser *a
 /* Says why the settings are kept, for each candidate of the table that looks better. */
 void adviser_add_rejections(struct advice_lines *lines, struct adviser *adviser);
 
-/* Adds a line for each addition of the table that the answer has not named. */
+/* Adds a line for each addition of the search that the answer has not named. */
 void adviser_add_additions(struct advice_lines *lines, struct adviser *adviser);
 
 /* Whether a candidate of the advice fixes it: it reduces a problem to a third or less, or meets a
  * goal. */
-bool finding_is_fixed(const struct advice_table *table, const struct finding *finding);
+bool finding_is_fixed(const struct advice_search *search, const struct finding *finding);
 
 /* Each adds entries to an open list: "findings" and "untried". `variant` can be NULL. */
 void adviser_write_findings(struct json *j, struct adviser *adviser, const char *variant);

@@ -7,13 +7,13 @@
 
 #define BLAMED_MAX 3 /* a longer list is no more useful than "the faults" */
 
-/* The cells of one column of the present candidate, by the bits of the fault groups that they
+/* The results of one trial of the present candidate, by the bits of the fault groups that they
  * lack. */
 struct omissions {
     struct adviser *adviser;
-    unsigned column;
-    uint8_t groups;                                /* that the column has */
-    struct cell *cells[2][1u << FAULT_GROUPS_MAX]; /* [1]: with the fresh seeds */
+    unsigned trial;
+    uint8_t groups;                                          /* that the trial has */
+    struct trial_result *results[2][1u << FAULT_GROUPS_MAX]; /* [1]: with the fresh seeds */
     struct failure *failure;
 };
 
@@ -25,32 +25,32 @@ struct omission {
 static void omit(const void *context, struct scenario *scenario)
 {
     const struct omission *o = context;
-    faults_remove(&o->adviser->faults, o->bits, scenario, &o->adviser->table.arena);
+    faults_remove(&o->adviser->faults, o->bits, scenario, &o->adviser->search.arena);
 }
 
 static bool run_without(struct omissions *x, uint8_t bits, bool is_fresh)
 {
-    struct advice_table *t = &x->adviser->table;
-    const struct column *column = &t->columns[x->column];
-    if (x->cells[is_fresh][bits] != NULL)
+    struct advice_search *search = &x->adviser->search;
+    const struct trial *trial = &search->trials[x->trial];
+    if (x->results[is_fresh][bits] != NULL)
         return true;
-    x->cells[is_fresh][bits] = cell_create(&t->bench);
-    struct pace pace = t->present->pace;
+    x->results[is_fresh][bits] = result_create(&search->bench);
+    struct pace pace = search->present->pace;
     pace.rate = (struct rate){0};
-    const struct cell_job job = {&t->bench,
-                                 t->bench.scenario,
-                                 &pace,
-                                 x->cells[is_fresh][bits],
-                                 is_fresh ? DEPTH_VERIFY : DEPTH_SAMPLE,
-                                 x->failure,
-                                 omit,
-                                 &(struct omission){x->adviser, bits}};
-    return column->measure(&job, column);
+    const struct result_job job = {&search->bench,
+                                   search->bench.scenario,
+                                   &pace,
+                                   x->results[is_fresh][bits],
+                                   is_fresh ? DEPTH_VERIFY : DEPTH_SAMPLE,
+                                   x->failure,
+                                   omit,
+                                   &(struct omission){x->adviser, bits}};
+    return trial->measure(&job, trial);
 }
 
-static bool is_evident(const struct cell *cell, unsigned symptom)
+static bool is_evident(const struct trial_result *result, unsigned symptom)
 {
-    const struct count count = cell != NULL ? cell->counts[symptom] : (struct count){0};
+    const struct count count = result != NULL ? result->counts[symptom] : (struct count){0};
     return count.failing >= EVIDENCE_RUNS || 2 * count.failing > count.runs;
 }
 
@@ -58,16 +58,16 @@ static bool is_evident(const struct cell *cell, unsigned symptom)
 static bool try_without(struct omissions *x, const struct finding *f, uint8_t bits,
                         struct removal *removal)
 {
-    /* Both cells have the same seeds, and enough of them must show the problem. */
-    struct cell *const *present = x->adviser->table.present->cells[f->column];
+    /* Both results have the same seeds, and enough of them must show the problem. */
+    struct trial_result *const *present = x->adviser->search.present->results[f->trial];
     const bool is_fresh = !is_evident(present[0], f->symptom);
     if (!is_evident(present[is_fresh], f->symptom) || (is_fresh && f->standing == STANDING_NORMAL))
         return true;
     if (!run_without(x, bits, is_fresh))
         return false;
     const struct count now = present[is_fresh]->counts[f->symptom];
-    const struct count left = x->cells[is_fresh][bits]->counts[f->symptom];
-    const bool is_rate = f->column == COLUMN_RATE;
+    const struct count left = x->results[is_fresh][bits]->counts[f->symptom];
+    const bool is_rate = f->trial == TRIAL_RATE;
     *removal = (struct removal){now.amount, is_rate || left.failing > 0 ? left.amount : 0,
                                 .is_tested = is_rate || left.runs > 0};
     return true;
@@ -123,8 +123,8 @@ static bool try_repair(struct omissions *x, const struct finding *f, uint8_t bla
     if (!try_without(x, f, defects, &repair))
         return false;
     /* A rate is fixed once it is below the limit, however little it has fallen. */
-    const struct cell *left = x->cells[0][defects];
-    const bool remains = f->column == COLUMN_RATE
+    const struct trial_result *left = x->results[0][defects];
+    const bool remains = f->trial == TRIAL_RATE
                              ? left != NULL && left->counts[f->symptom].failing > 0
                              : needed_faults(&repair, 1) == 0;
     a->outlasts_repair |= repair.is_tested && remains;
@@ -132,30 +132,30 @@ static bool try_repair(struct omissions *x, const struct finding *f, uint8_t bla
 }
 
 /* A rare finding needs many runs, and the answer names it only if it is the question. */
-static bool can_wait(const struct advice_table *t, unsigned index)
+static bool can_wait(const struct advice_search *search, unsigned index)
 {
-    const struct finding *f = &t->findings[index];
-    return (findings_distinct(t) & FINDING_BIT(index)) == 0
-           && !is_evident(t->present->cells[f->column][0], f->symptom);
+    const struct finding *f = &search->findings[index];
+    return (findings_distinct(search) & FINDING_BIT(index)) == 0
+           && !is_evident(search->present->results[f->trial][0], f->symptom);
 }
 
-static bool blame_column(struct adviser *a, unsigned column, uint8_t groups, bool late,
-                         struct failure *failure)
+static bool blame_trial(struct adviser *a, unsigned trial, uint8_t groups, bool late,
+                        struct failure *failure)
 {
-    const struct advice_table *t = &a->table;
-    struct omissions x = {a, column, groups, .failure = failure};
+    const struct advice_search *search = &a->search;
+    struct omissions x = {a, trial, groups, .failure = failure};
     bool good = true;
-    for (unsigned i = 0; i < t->finding_count && good; i++) {
-        const struct finding *f = &t->findings[i];
+    for (unsigned i = 0; i < search->finding_count && good; i++) {
+        const struct finding *f = &search->findings[i];
         const bool has_runs = f->symptom != SYMPTOM_TOO_BUSY;
-        const bool matters = f->standing != STANDING_NORMAL || column == COLUMN_WRITTEN;
-        if (f->column == column && matters && has_runs && can_wait(t, i) == late)
+        const bool matters = f->standing != STANDING_NORMAL || trial == TRIAL_WRITTEN;
+        if (f->trial == trial && matters && has_runs && can_wait(search, i) == late)
             good = blame(&x, f, &a->blamed[i]) && try_repair(&x, f, a->blamed[i]);
     }
     for (unsigned fresh = 0; fresh < 2; fresh++)
         for (unsigned bits = 0; bits < 1u << FAULT_GROUPS_MAX; bits++)
-            if (x.cells[fresh][bits] != NULL)
-                cell_close(x.cells[fresh][bits]);
+            if (x.results[fresh][bits] != NULL)
+                result_close(x.results[fresh][bits]);
     return good;
 }
 
@@ -173,20 +173,20 @@ static uint8_t everyday_groups(const struct adviser *a)
 
 bool adviser_blame(struct adviser *a, bool late, struct failure *failure)
 {
-    struct advice_table *t = &a->table;
+    struct advice_search *search = &a->search;
     const uint8_t all = (uint8_t) ((1u << a->faults.count) - 1);
     /* A standard failure replaces the faults, but keeps the links and the disks. */
     const uint8_t hardware
         = faults_defects(&a->faults, a->scenario) & faults_of_hardware(&a->faults);
-    for (unsigned column = 0; column < t->column_count; column++) {
-        const bool is_failure = *column_fault(&t->columns[column]) != '\0'
-                                || (column > 0 && column == a->slow_column);
+    for (unsigned trial = 0; trial < search->trial_count; trial++) {
+        const bool is_failure
+            = *trial_fault(&search->trials[trial]) != '\0' || (trial > 0 && trial == a->slow_trial);
         uint8_t groups = is_failure ? hardware : 0;
-        if (column == COLUMN_RATE)
+        if (trial == TRIAL_RATE)
             groups = everyday_groups(a);
-        else if (column_varies_scenario(&t->columns[column]))
+        else if (trial_varies_scenario(&search->trials[trial]))
             groups = all;
-        if (groups != 0 && !blame_column(a, column, groups, late, failure))
+        if (groups != 0 && !blame_trial(a, trial, groups, late, failure))
             return false;
     }
     return true;

@@ -15,7 +15,7 @@ bool advice_has_goals(const struct adviser_request *request)
 {
     struct arena arena = {0};
     const struct user_goals goals
-        = user_goals_of(request->table.scenario, &request->table.goals, &arena);
+        = user_goals_of(request->search.scenario, &request->search.goals, &arena);
     bool has_one = request->min_tolerance > 0;
     for (const struct user_goal *g = goals.all; g != NULL && g < goals.all + goals.count; g++)
         has_one |= g->kind != USER_EXPECTS || !(g->needs_problem || request->is_imported);
@@ -31,11 +31,11 @@ enum judge {
     JUDGE_NOBODY  /* the user has not written it, or it demands the problem that a change removes */
 };
 
-/* The file as `run` gets it. It has the example faults of `import`, which the table ignores. */
+/* The file as `run` gets it. It has the example faults of `import`, which the search ignores. */
 static const struct scenario *file_of(const struct adviser *a)
 {
     const bool is_as_written = !a->request.ignores_faults && !a->request.is_imported;
-    return is_as_written ? a->request.table.scenario : a->scenario;
+    return is_as_written ? a->request.search.scenario : a->scenario;
 }
 
 /* A survey requires some expectations in every failure, so a requirement can be one, too. */
@@ -57,18 +57,18 @@ static bool is_in_file(const struct adviser *a, const struct user_goal *goal)
 
 static enum judge judge_of(const struct adviser *a, const struct candidate *c, unsigned index)
 {
-    const struct advice_table *t = &a->table;
-    const struct user_goal *goal = &t->bench.symptoms.goals.all[index];
+    const struct advice_search *search = &a->search;
+    const struct user_goal *goal = &search->bench.symptoms.goals.all[index];
     const enum goal_state state
-        = goal_sample_result(&candidate_cell(c, COLUMN_WRITTEN)->goals, index).state;
+        = goal_sample_result(&candidate_result(c, TRIAL_WRITTEN)->goals, index).state;
     if (goal->kind == USER_EXPECTS && a->request.is_imported)
         return JUDGE_NOBODY;
     if (!is_in_file(a, goal))
         return JUDGE_TRIALS;
-    if (c != t->present && rule_expects_problem(t, SYMPTOM_FIRST_GOAL + index))
+    if (c != search->present && rule_expects_problem(search, SYMPTOM_FIRST_GOAL + index))
         return state == GOAL_HOLDS ? JUDGE_RUN : JUDGE_NOBODY;
     const bool needs_failure = !has_any_fault(file_of(a)) && state == GOAL_UNTESTED
-                               && rule_why_unmeasured(t, c, index) == NULL;
+                               && rule_why_unmeasured(search, c, index) == NULL;
     return needs_failure ? JUDGE_TRIALS : JUDGE_RUN;
 }
 
@@ -76,42 +76,42 @@ static enum judge judge_of(const struct adviser *a, const struct candidate *c, u
 
 struct miss {
     const struct symptom *symptom; /* NULL: there is none */
-    unsigned column;
+    unsigned trial;
     bool is_violated; /* else it is undecided */
 };
 
 static bool is_demanded(const struct adviser *a, const struct candidate *c, unsigned symptom)
 {
-    const struct symptom *s = &a->table.bench.symptoms.all[symptom];
+    const struct symptom *s = &a->search.bench.symptoms.all[symptom];
     if (s->goal == NULL)
         return s->rank == RANK_GOAL || symptom == SYMPTOM_VIOLATION;
-    return !rule_expects_problem(&a->table, symptom)
+    return !rule_expects_problem(&a->search, symptom)
            && judge_of(a, c, symptom - SYMPTOM_FIRST_GOAL) != JUDGE_NOBODY;
 }
 
 /* The checklist has stalls of its own, which are no goals of the user. */
-static bool is_demanded_in(const struct column *column, unsigned symptom)
+static bool is_demanded_in(const struct trial *trial, unsigned symptom)
 {
-    return symptom == SYMPTOM_STALL ? column->role == ROLE_OWN : column->role != ROLE_EVIDENCE;
+    return symptom == SYMPTOM_STALL ? trial->role == ROLE_OWN : trial->role != ROLE_EVIDENCE;
 }
 
 static struct miss miss_of(const struct adviser *a, const struct candidate *c)
 {
-    const struct advice_table *t = &a->table;
-    for (unsigned i = 0; i < t->bench.symptoms.count; i++) {
-        const struct symptom *s = &t->bench.symptoms.all[i];
+    const struct advice_search *search = &a->search;
+    for (unsigned i = 0; i < search->bench.symptoms.count; i++) {
+        const struct symptom *s = &search->bench.symptoms.all[i];
         if (!is_demanded(a, c, i))
             continue;
         const bool must_decide
             = s->goal == NULL || judge_of(a, c, i - SYMPTOM_FIRST_GOAL) == JUDGE_TRIALS;
         if (must_decide && s->goal != NULL
-            && rule_why_unmeasured(t, c, i - SYMPTOM_FIRST_GOAL) != NULL)
-            return (struct miss){s, COLUMN_WRITTEN, false};
-        for (unsigned column = 0; column < t->column_count; column++) {
-            const struct count count = rule_count(t, c, column, i);
-            if (is_demanded_in(&t->columns[column], i)
+            && rule_why_unmeasured(search, c, i - SYMPTOM_FIRST_GOAL) != NULL)
+            return (struct miss){s, TRIAL_WRITTEN, false};
+        for (unsigned trial = 0; trial < search->trial_count; trial++) {
+            const struct count count = rule_count(search, c, trial, i);
+            if (is_demanded_in(&search->trials[trial], i)
                 && (count.failing > 0 || (must_decide && count.is_open)))
-                return (struct miss){s, column, count.failing > 0};
+                return (struct miss){s, trial, count.failing > 0};
         }
     }
     return (struct miss){0};
@@ -130,23 +130,23 @@ static const char *list_of_one(struct arena *arena, const char *text)
 /* Repeats the runs that violate a goal. NULL for a trial that options cannot express. */
 static const char *command_of(struct adviser *a, const struct candidate *c, struct miss miss)
 {
-    struct advice_table *t = &a->table;
+    struct advice_search *search = &a->search;
     const struct user_goal *goal = miss.symptom->goal;
-    if (goal == NULL || (miss.column != COLUMN_WRITTEN && miss.column != COLUMN_CRASH))
+    if (goal == NULL || (miss.trial != TRIAL_WRITTEN && miss.trial != TRIAL_CRASH))
         return NULL;
-    const struct cell *cell = candidate_cell(c, miss.column);
-    if (cell->counts[miss.symptom - t->bench.symptoms.all].failing == 0)
-        cell = c->cells[miss.column][0];
-    struct fix_changes trial = cell->set;
-    if (goal->kind != USER_OBJECTIVE && (miss.column == COLUMN_CRASH || !is_in_file(a, goal)))
-        fix_changes_set(&trial, "expect", list_of_one(&t->arena, goal->text));
+    const struct trial_result *result = candidate_result(c, miss.trial);
+    if (result->counts[miss.symptom - search->bench.symptoms.all].failing == 0)
+        result = c->results[miss.trial][0];
+    struct fix_changes changes = result->set;
+    if (goal->kind != USER_OBJECTIVE && (miss.trial == TRIAL_CRASH || !is_in_file(a, goal)))
+        fix_changes_set(&changes, "expect", list_of_one(&search->arena, goal->text));
     struct builder b;
-    FILE *out = builder_open(&b, &t->arena);
+    FILE *out = builder_open(&b, &search->arena);
     repeat_write(out, &(struct repeat){a->scenario, .changes = c->changes.list,
                                        .change_count = c->changes.count});
-    repeat_put_settings(out, trial.list, trial.count);
-    fprintf(out, " --seeds %" PRIu64 "..%" PRIu64, cell->seeds.first,
-            cell->seeds.first + cell->seeds.count - 1);
+    repeat_put_settings(out, changes.list, changes.count);
+    fprintf(out, " --seeds %" PRIu64 "..%" PRIu64, result->seeds.first,
+            result->seeds.first + result->seeds.count - 1);
     return builder_close(&b);
 }
 
@@ -157,9 +157,9 @@ static struct test_verdict verdict_of_miss(struct adviser *a, const struct candi
     struct test_verdict verdict
         = {s->words, miss.is_violated, .command = miss.is_violated ? command_of(a, c, miss) : NULL};
     if (s->goal != NULL)
-        verdict.failure = arena_format(&a->table.arena, "`%s` %s", s->goal->text,
+        verdict.failure = arena_format(&a->search.arena, "`%s` %s", s->goal->text,
                                        miss.is_violated ? "failed" : "was not tested");
-    else if (s == &a->table.bench.symptoms.all[SYMPTOM_STALL])
+    else if (s == &a->search.bench.symptoms.all[SYMPTOM_STALL])
         verdict.failure = "--ride-out is not met";
     return verdict;
 }
@@ -185,11 +185,11 @@ static void list_add(struct goal_list *list, const char *text, bool sometimes)
 static void list_expectation(struct goal_list *list, struct adviser *a, const struct candidate *c,
                              uint32_t index)
 {
-    const struct user_goals *goals = &a->table.bench.symptoms.goals;
+    const struct user_goals *goals = &a->search.bench.symptoms.goals;
     const struct expectation *e = &file_of(a)->expectations[index];
     bool is_whole = !a->request.is_imported;
-    if (e->sometimes && c != a->table.present)
-        is_whole &= !user_goal_needs_problem(&a->table.arena, e->expression);
+    if (e->sometimes && c != a->search.present)
+        is_whole &= !user_goal_needs_problem(&a->search.arena, e->expression);
     for (unsigned i = 0; i < goals->count; i++)
         if (is_part_of(&goals->all[i], file_of(a), index))
             is_whole &= judge_of(a, c, i) == JUDGE_RUN;
@@ -214,17 +214,17 @@ static void list_close(struct goal_list *list, const char *key, struct fix_chang
 /* Adds the writes that a goal needs, and leaves only the goals that `run` judges. */
 static struct fix_changes changes_for_test(struct adviser *a, const struct candidate *c)
 {
-    struct advice_table *t = &a->table;
-    const struct user_goals *goals = &t->bench.symptoms.goals;
+    struct advice_search *search = &a->search;
+    const struct user_goals *goals = &search->bench.symptoms.goals;
     struct fix_changes changes = {0};
     struct goal_list expect = {0}, objectives = {0};
     if (goals->need_writes)
-        writes_add_missing(&changes, a->scenario, &t->arena);
-    (void) builder_open(&expect.builder, &t->arena);
+        writes_add_missing(&changes, a->scenario, &search->arena);
+    (void) builder_open(&expect.builder, &search->arena);
     for (uint32_t i = 0; i < file_of(a)->expectation_count; i++)
         list_expectation(&expect, a, c, i);
     list_close(&expect, "expect", &changes);
-    (void) builder_open(&objectives.builder, &t->arena);
+    (void) builder_open(&objectives.builder, &search->arena);
     for (unsigned i = goals->count - goals->objectives.count; i < goals->count; i++)
         if (judge_of(a, c, i) == JUDGE_RUN)
             list_add(&objectives, goals->all[i].text, false);
@@ -236,7 +236,7 @@ static struct fix_changes changes_for_test(struct adviser *a, const struct candi
 
 static bool run_test(struct adviser *a, struct candidate_test *test, struct failure *failure)
 {
-    struct advice_table *t = &a->table;
+    struct advice_search *search = &a->search;
     const struct candidate *c = test->candidate;
     if (scenario_has_goals(file_of(a))) {
         const struct fix_changes changes = changes_for_test(a, c);
@@ -249,17 +249,17 @@ static bool run_test(struct adviser *a, struct candidate_test *test, struct fail
     if (test->scenario == NULL || !scenario_has_goals(test->scenario)) {
         if (advice_has_goals(&a->request))
             test->verdict
-                = test_judge_gaps(&t->arena, &candidate_cell(c, COLUMN_WRITTEN)->untested);
+                = test_judge_gaps(&search->arena, &candidate_result(c, TRIAL_WRITTEN)->untested);
         return true;
     }
-    /* The table's estimate is that of `run`, unless one of them has other faults or writes. */
-    const bool shares_rate = file_of(a) == a->scenario && !t->bench.symptoms.goals.need_writes;
-    struct progress *progress = a->request.table.progress;
+    /* The search's estimate is that of `run`, unless one of them has other faults or writes. */
+    const bool shares_rate = file_of(a) == a->scenario && !search->bench.symptoms.goals.need_writes;
+    struct progress *progress = a->request.search.progress;
     const struct test_request request
-        = {test->scenario, a->request.table.jobs, progress != NULL && !progress->hidden,
-           .rate = shares_rate && t->bench.limit.is_objective ? &c->pace.rate : NULL};
+        = {test->scenario, a->request.search.jobs, progress != NULL && !progress->hidden,
+           .rate = shares_rate && search->bench.limit.is_objective ? &c->pace.rate : NULL};
     progress_end(progress);
-    if (!test_judge(&request, &t->arena, &test->verdict, failure))
+    if (!test_judge(&request, &search->arena, &test->verdict, failure))
         return false;
     a->runs += test->verdict.checks->variants->ledger->runs;
     return true;
@@ -269,16 +269,16 @@ static bool run_test(struct adviser *a, struct candidate_test *test, struct fail
 
 struct test_verdict adviser_test_of(const struct adviser *a, const struct candidate *candidate)
 {
-    const struct candidate_test *test = &a->tests[candidate != a->table.present];
+    const struct candidate_test *test = &a->tests[candidate != a->search.present];
     return test->candidate == candidate ? test->verdict : (struct test_verdict){0};
 }
 
 bool adviser_judge(struct adviser *a, const struct candidate *candidate,
                    struct test_verdict *verdict, struct failure *failure)
 {
-    sim_assert(candidate == a->table.present || candidate == a->table.choice);
+    sim_assert(candidate == a->search.present || candidate == a->search.choice);
     const struct miss miss = miss_of(a, candidate);
-    struct candidate_test *test = &a->tests[candidate != a->table.present];
+    struct candidate_test *test = &a->tests[candidate != a->search.present];
     if (miss.symptom == NULL && test->candidate == NULL) {
         test->candidate = candidate;
         if (!run_test(a, test, failure))
@@ -296,9 +296,9 @@ bool adviser_rules_out(const struct adviser *a, const struct candidate *candidat
 void adviser_doubt(const struct adviser *a, const struct candidate *candidate,
                    struct test_verdict *verdict)
 {
-    const bool fits_cluster = candidate != NULL && a->table.fidelity <= FIDELITY_OTHER_COUNTS;
+    const bool fits_cluster = candidate != NULL && a->search.fidelity <= FIDELITY_OTHER_COUNTS;
     bool is_open = fits_cluster ? a->request.min_tolerance > 0 : advice_has_goals(&a->request);
-    for (unsigned i = 0; fits_cluster && i < a->table.bench.symptoms.goals.count; i++)
+    for (unsigned i = 0; fits_cluster && i < a->search.bench.symptoms.goals.count; i++)
         is_open |= judge_of(a, candidate, i) == JUDGE_TRIALS;
     if (is_open && verdict->failure == NULL)
         verdict->failure = "cannot tell whether the cluster meets your goals";

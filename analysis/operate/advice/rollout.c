@@ -157,9 +157,9 @@ const char *rollout_restarts(const struct scenario *scenario, struct arena *aren
     if (*then == '\0')
         return then;
     if (*yaml_text_or(change, "wait_for", "") != '\0')
-        then = arena_format(arena, "%s. Before each restart, wait until `%s` %s", then,
-                            yaml_text_or(change, "wait_for", ""),
-                            yaml_text_or(change, "until", ""));
+        then
+            = arena_format(arena, "%s. Before each restart, wait until `%s` %s", then,
+                           yaml_text_or(change, "wait_for", ""), yaml_text_or(change, "until", ""));
     if (needs_of(scenario).what != NEEDS_MAJORITY || scenario_first_members(scenario) > 2)
         return then;
     return arena_format(
@@ -167,13 +167,13 @@ const char *rollout_restarts(const struct scenario *scenario, struct arena *aren
         then);
 }
 
-struct rollout rollout_of(struct advice_table *table, const struct candidate *candidate,
+struct rollout rollout_of(struct advice_search *search, const struct candidate *candidate,
                           unsigned first)
 {
-    struct arena *arena = &table->arena;
-    const struct yaml *system = system_file_of(table->bench.scenario);
+    struct arena *arena = &search->arena;
+    const struct yaml *system = system_file_of(search->bench.scenario);
     const struct writing w
-        = {&table->bench.ranges.space, candidate->adjustments + first,
+        = {&search->bench.ranges.space, candidate->adjustments + first,
            candidate->adjustment_count - first, yaml_find(system, "change", NULL)};
     struct rollout rollout = {.count = 0};
     const char *changed[TUNE_SETTINGS_MAX];
@@ -192,7 +192,7 @@ struct rollout rollout_of(struct advice_table *table, const struct candidate *ca
             changed[changed_count++] = w.space->settings[i].name;
     if (w.change == NULL || changed_count == 0)
         return rollout;
-    const char *then = rollout_restarts(table->bench.scenario, arena);
+    const char *then = rollout_restarts(search->bench.scenario, arena);
     const char *where = arena_format(arena, "%s%s%s", yaml_text_or(w.change, "where", ""),
                                      *then != '\0' ? ", then " : "", then);
     struct builder b;

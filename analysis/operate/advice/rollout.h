@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "analysis/adviser/table.h"
+#include "analysis/adviser/search.h"
 
 /* The format of the sentence for a step's `meanwhile`. */
 #define ROLLOUT_MEANWHILE "During the rollout, %s."
@@ -22,8 +22,8 @@ struct rollout {
     unsigned count;
 };
 
-/* For the candidate's adjustments from `first` on. The table's arena owns the texts. */
-struct rollout rollout_of(struct advice_table *table, const struct candidate *candidate,
+/* For the candidate's adjustments from `first` on. The search's arena owns the texts. */
+struct rollout rollout_of(struct advice_search *search, const struct candidate *candidate,
                           unsigned first);
 
 /* What follows the edit, from `change` in the system's file: "restart one server at a time. Before

@@ -37,7 +37,7 @@ static enum exit_status read_search(const struct cli *cli, struct tune_command_r
     const char *prefer = cli_text(cli, &option_prefer);
     const uint32_t metric = prefer == NULL ? UINT32_MAX : metric_find(prefer, strlen(prefer));
     request->unwanted = cli_text(cli, &option_condition);
-    r->table = (struct table_request){
+    r->search = (struct search_request){
         .preferred = metric != UINT32_MAX ? &metric_infos[metric] : NULL,
         .limits = cli_get(cli, &option_vary)->texts,
         .limit_count = cli_get(cli, &option_vary)->count,

@@ -60,18 +60,18 @@ static void write_no_problem(FILE *out, const struct review *r, const struct rev
 /* The user's goals come first. Returns whether there is any problem. */
 static bool write_problems(FILE *out, const struct review *r)
 {
-    struct advice_table *t = r->table;
+    struct advice_search *search = r->search;
     /* If one change fixes all problems, it is enough to name those that it was chosen for. */
-    const uint64_t asked = rule_findings(t, STANDING_ASKED);
+    const uint64_t asked = rule_findings(search, STANDING_ASKED);
     const bool is_answered = r->verdict == REVIEW_CHANGE && changes_needed(&r->changes) == 1;
     const uint64_t all = asked != 0 && is_answered ? asked : survey_problems(r->survey);
     const struct phrase unmet = answer_unmet(r->survey);
     uint64_t goals = 0;
-    for (unsigned i = 0; i < t->finding_count; i++)
-        goals |= symptom_of(t, &t->findings[i])->goal != NULL ? all & FINDING_BIT(i) : 0;
-    const struct test_verdict test = adviser_test_of(r->adviser, t->present);
+    for (unsigned i = 0; i < search->finding_count; i++)
+        goals |= symptom_of(search, &search->findings[i])->goal != NULL ? all & FINDING_BIT(i) : 0;
+    const struct test_verdict test = adviser_test_of(r->adviser, search->present);
     if (goals != 0)
-        fprintf(out, "the settings fail `%s`", findings_words(t, goals));
+        fprintf(out, "the settings fail `%s`", findings_words(search, goals));
     else if (test.failure != NULL)
         fputs(test.is_violated ? "the settings fail your test" : "your goals are not confirmed",
               out);
@@ -79,7 +79,7 @@ static bool write_problems(FILE *out, const struct review *r)
         fputs(unmet.text, out);
     const bool fails_goal = goals != 0 || test.failure != NULL || *unmet.text != '\0';
     if (all != goals)
-        fprintf(out, "%s%s", fails_goal ? "; " : "", findings_words(t, all & ~goals));
+        fprintf(out, "%s%s", fails_goal ? "; " : "", findings_words(search, all & ~goals));
     return fails_goal || all != 0;
 }
 
@@ -136,5 +136,5 @@ const char *check_evidence(const struct review *r, enum check check)
 
 const char *check_question(const struct review *r, enum check check)
 {
-    return table_worded(r->table, check_words[check].words);
+    return system_worded(r->search, check_words[check].words);
 }

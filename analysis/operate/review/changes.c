@@ -21,36 +21,36 @@ const struct change *changes_find(const struct changes *changes, const struct fi
     return NULL;
 }
 
-static void write_effect(FILE *out, struct advice_table *t, const struct candidate *candidate,
+static void write_effect(FILE *out, struct advice_search *search, const struct candidate *candidate,
                          const struct finding *f)
 {
-    const char *words = finding_words(t, f->column, f->symptom);
-    if (f->column == COLUMN_CHECK)
+    const char *words = finding_words(search, f->trial, f->symptom);
+    if (f->trial == TRIAL_CHECK)
         fprintf(out, "It answers the warning: %s.", words);
     else
         fprintf(out, "Against %s%s: %s instead of %s.",
-                symptom_of(t, f)->goal != NULL ? "failures of " : "", words,
-                count_words(t, candidate, f->column, f->symptom).text,
-                count_words(t, t->present, f->column, f->symptom).text);
+                symptom_of(search, f)->goal != NULL ? "failures of " : "", words,
+                count_words(search, candidate, f->trial, f->symptom).text,
+                count_words(search, search->present, f->trial, f->symptom).text);
 }
 
 /* The change consists of the candidate's adjustments that `before` lacks. `finding` can be NULL. */
 static void add(struct review *r, struct change c, const struct candidate *before,
                 const struct finding *finding, const char *cost)
 {
-    struct advice_table *t = r->table;
+    struct advice_search *search = r->search;
     struct changes *all = &r->changes;
     const unsigned needed = changes_needed(all);
     struct builder b;
-    FILE *out = builder_open(&b, &t->arena);
+    FILE *out = builder_open(&b, &search->arena);
     if (finding != NULL)
-        write_effect(out, t, c.candidate, finding);
+        write_effect(out, search, c.candidate, finding);
     if (*cost != '\0')
         fprintf(out, "%sCost: %s.", finding != NULL ? " " : "", cost);
     c.reason = builder_close(&b);
-    const bool has_runs = finding != NULL && finding->column != COLUMN_CHECK;
-    c.column = has_runs ? finding->column : COLUMN_WRITTEN;
-    c.problem = finding != NULL ? symptom_of(t, finding)->problem : PROBLEM_COUNT;
+    const bool has_runs = finding != NULL && finding->trial != TRIAL_CHECK;
+    c.trial = has_runs ? finding->trial : TRIAL_WRITTEN;
+    c.problem = finding != NULL ? symptom_of(search, finding)->problem : PROBLEM_COUNT;
     if (c.problem == PROBLEM_COUNT)
         c.problem = PROBLEM_OUTAGE;
     struct candidate own = {.adjustment_count = 0};
@@ -59,33 +59,38 @@ static void add(struct review *r, struct change c, const struct candidate *befor
             own.adjustments[own.adjustment_count++] = c.candidate->adjustments[i];
     c.source = candidate_source(&own, 0);
     c.number = 1 + (c.is_optional ? all->count - needed : needed);
-    c.steps = change_steps_of(t, &own, c.settings, r->cluster);
+    c.steps = change_steps_of(search, &own, c.settings, r->cluster);
     all->list[all->count++] = c;
 }
 
 /* The worst one that the choice was made for, and helps against; or NULL. */
-static const struct finding *finding_of_choice(const struct advice_table *t)
+static const struct finding *finding_of_choice(const struct advice_search *search)
 {
-    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
-        if (f->fix == t->choice && f->standing == STANDING_ASKED)
+    for (const struct finding *f = search->findings; f < search->findings + search->finding_count;
+         f++)
+        if (f->fix == search->choice && f->standing == STANDING_ASKED)
             return f;
     return NULL;
 }
 
 void changes_list(struct review *review)
 {
-    struct advice_table *t = review->table;
-    if (t->choice != t->present)
+    struct advice_search *search = review->search;
+    if (search->choice != search->present)
         add(review,
-            (struct change){t->choice, &t->choice->changes, candidate_name(t, t->choice),
-                            .is_optional = t->verdict == ADVICE_TRADE},
-            t->present, finding_of_choice(t), candidate_cost(t, t->choice, t->present));
-    for (const struct addition *one = t->additions; one < t->additions + t->addition_count; one++) {
+            (struct change){search->choice, &search->choice->changes,
+                            candidate_name(search, search->choice),
+                            .is_optional = search->verdict == ADVICE_TRADE},
+            search->present, finding_of_choice(search),
+            candidate_cost(search, search->choice, search->present));
+    for (const struct addition *one = search->additions;
+         one < search->additions + search->addition_count; one++) {
         add(review,
             (struct change){one->candidate, &one->adjustment->fix.changes,
-                            adjustment_name(t, one->adjustment), .is_optional = one->is_optional},
+                            adjustment_name(search, one->adjustment),
+                            .is_optional = one->is_optional},
             one->before, one->finding,
             one->only_outlasts ? "it only outlasts these faults"
-                               : candidate_cost(t, one->candidate, one->before));
+                               : candidate_cost(search, one->candidate, one->before));
     }
 }

@@ -1,4 +1,4 @@
-/* The changes that a review proposes: the table's choice, and then its additions. Each one has run
+/* The changes that a review proposes: the search's choice, and then its additions. Each one has run
  * together with those before it. */
 #ifndef CONCLAVE_REVIEW_CHANGES_H
 #define CONCLAVE_REVIEW_CHANGES_H
@@ -10,7 +10,7 @@
 
 struct review;
 
-/* The table's arena owns the texts. */
+/* The search's arena owns the texts. */
 struct change {
     const struct candidate *candidate;  /* with this change and the earlier ones */
     const struct fix_changes *settings; /* of this change alone */
@@ -18,7 +18,7 @@ struct change {
     const char *reason;                 /* what it does and costs, in sentences */
     const char *source;                 /* who recommends it; or NULL */
     enum problem_kind problem;          /* that it is against */
-    unsigned column;                    /* of the table, whose runs have that problem */
+    unsigned trial;                     /* of the search, whose runs have that problem */
     /* The user must decide: it is a trade-off, or the system accepts the problem by design. */
     bool is_optional;
     unsigned number; /* from 1; changes and options count apart */

@@ -22,37 +22,39 @@ const struct check_words check_words[] = {CHECKS(WORDS)},
 static bool run_trial(void *context, const struct testbed *testbed, size_t number,
                       struct failure *failure)
 {
-    struct trial_result *result = (struct trial_result *) context + number;
-    const struct trial trial = result->trial;
-    return trial_wait(testbed, &trial, trial_calm(testbed), NULL, result, failure);
+    struct injection_result *result = (struct injection_result *) context + number;
+    const struct injection injection = result->injection;
+    return injection_wait(testbed, &injection, injection_calm(testbed), NULL, result, failure);
 }
 
-static double time_down(const struct trial_result *result)
+static double time_down(const struct injection_result *result)
 {
-    return problems_have(&result->problems, PROBLEM_STAYS_DOWN) ? INFINITY : trial_outage(result);
+    return problems_have(&result->problems, PROBLEM_STAYS_DOWN) ? INFINITY
+                                                                : injection_outage(result);
 }
 
 static int by_problem(const void *a, const void *b)
 {
-    const struct trial_result *x = a, *y = b;
+    const struct injection_result *x = a, *y = b;
     const double first = time_down(x), second = time_down(y);
     if (first < second || first > second)
         return first < second ? -1 : 1;
-    return (x->trial.seed < y->trial.seed) - (x->trial.seed > y->trial.seed);
+    return (x->injection.seed < y->injection.seed) - (x->injection.seed > y->injection.seed);
 }
 
 static bool try_on_leader(const struct review *r, const char *fault, sim_ns length,
                           struct leader_trials *trials, struct failure *failure)
 {
     const struct testbed *testbed = &r->survey->testbed;
-    struct trial_result results[LEADER_TRIALS];
+    struct injection_result results[LEADER_TRIALS];
     struct testbed_tasks tasks = {run_trial, results, .count = LEADER_TRIALS};
     for (unsigned i = 0; i < LEADER_TRIALS; i++)
-        results[i].trial = trial_of_leader(testbed, starts_settled(testbed), fault, length, i + 1);
+        results[i].injection
+            = injection_of_leader(testbed, starts_settled(testbed), fault, length, i + 1);
     if (!testbed_run_tasks(testbed, &tasks, failure))
         return false;
     qsort(results, LEADER_TRIALS, sizeof *results, by_problem);
-    for (const struct trial_result *t = results; t < results + LEADER_TRIALS; t++) {
+    for (const struct injection_result *t = results; t < results + LEADER_TRIALS; t++) {
         if (problems_worst(&t->problems) <= problems_worst(&trials->problems))
             trials->worst = *t;
         problems_add(&trials->problems, &t->problems);
@@ -86,7 +88,7 @@ static enum operation_guard guard_of(const struct scenario *s)
 /* Without a guard, a longer pause or a wrong clock can still cause split brain. */
 static enum check_answer answer_split_brain(const struct review *r)
 {
-    const struct cell *written = candidate_cell(r->table->present, COLUMN_WRITTEN);
+    const struct trial_result *written = candidate_result(r->search->present, TRIAL_WRITTEN);
     if (problems_have(&r->survey->problems, PROBLEM_SPLIT_BRAIN)
         || problems_have_overlap(&r->checklist.pause.problems)
         || problems_have(&written->problems, PROBLEM_SPLIT_BRAIN))
@@ -96,16 +98,16 @@ static enum check_answer answer_split_brain(const struct review *r)
 
 static enum check_answer answer_stalls(const struct review *r)
 {
-    const struct advice_table *t = r->table;
-    if (!r->checklist.knows_stalls || t->fidelity > FIDELITY_OTHER_COUNTS)
+    const struct advice_search *search = r->search;
+    if (!r->checklist.knows_stalls || search->fidelity > FIDELITY_OTHER_COUNTS)
         return ANSWER_NOT_CHECKED;
-    if (rule_count(t, t->present, r->adviser->stall_column, SYMPTOM_STALL).failing > 0)
+    if (rule_count(search, search->present, r->adviser->stall_trial, SYMPTOM_STALL).failing > 0)
         return ANSWER_NO;
-    const bool passes = candidate_has_ruling(t, t->present, RATE_PASSES)
-                        && !candidate_contradicts_rate(t->present);
-    if (!t->bench.ranges.has_stalls || passes)
+    const bool passes = candidate_has_ruling(search, search->present, RATE_PASSES)
+                        && !candidate_contradicts_rate(search->present);
+    if (!search->bench.ranges.has_stalls || passes)
         return ANSWER_YES;
-    return candidate_fails_rate(t, t->present) ? ANSWER_NO : ANSWER_NOT_CHECKED;
+    return candidate_fails_rate(search, search->present) ? ANSWER_NO : ANSWER_NOT_CHECKED;
 }
 
 static enum check_answer answer_handover(const struct review *r)
@@ -126,12 +128,13 @@ static enum check_answer answer_handover(const struct review *r)
 
 const struct finding *checklist_calm_problem(const struct review *review)
 {
-    const struct advice_table *t = review->table;
-    const unsigned calm = has_any_fault(t->bench.scenario) ? COLUMN_CALM : COLUMN_WRITTEN;
-    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++) {
-        const struct symptom *s = symptom_of(t, f);
-        if (f->column == COLUMN_WRITTEN && f->standing != STANDING_NORMAL && s->goal == NULL
-            && rule_is_failing(s, rule_count(t, t->present, calm, f->symptom)))
+    const struct advice_search *search = review->search;
+    const unsigned calm = has_any_fault(search->bench.scenario) ? TRIAL_CALM : TRIAL_WRITTEN;
+    for (const struct finding *f = search->findings; f < search->findings + search->finding_count;
+         f++) {
+        const struct symptom *s = symptom_of(search, f);
+        if (f->trial == TRIAL_WRITTEN && f->standing != STANDING_NORMAL && s->goal == NULL
+            && rule_is_failing(s, rule_count(search, search->present, calm, f->symptom)))
             return f;
     }
     return NULL;
@@ -150,18 +153,18 @@ static bool is_of_cases(const struct survey *v, const struct finding *f, enum ca
 
 static bool is_about(const struct review *r, const struct finding *f, enum check check)
 {
-    const struct column *column = &r->table->columns[f->column];
+    const struct trial *trial = &r->search->trials[f->trial];
     switch (check) {
     case CHECK_SPLIT_BRAIN:
         return f->symptom == SYMPTOM_SPLIT_BRAIN;
     case CHECK_ROUND_TRIP:
         return f == checklist_calm_problem(r);
     case CHECK_STALLS:
-        return column->role == ROLE_OWN && f->column != COLUMN_CHECK;
+        return trial->role == ROLE_OWN && f->trial != TRIAL_CHECK;
     case CHECK_RENEWAL:
-        return r->checklist.renewal_column != 0 && f->column == r->checklist.renewal_column;
+        return r->checklist.renewal_trial != 0 && f->trial == r->checklist.renewal_trial;
     case CHECK_HANDOVER:
-        return strcmp(column_fault(column), "stop: leader") == 0;
+        return strcmp(trial_fault(trial), "stop: leader") == 0;
     case CHECK_PARTITIONS:
         return is_of_cases(r->survey, f, CASE_MACHINE_ISOLATED, CASE_ONE_WAY);
     case CHECK_MAINTENANCE:
@@ -174,11 +177,12 @@ static bool is_about(const struct review *r, const struct finding *f, enum check
 
 const struct finding *check_finding(const struct review *review, enum check check)
 {
-    const struct advice_table *t = review->table;
+    const struct advice_search *search = review->search;
     const struct finding *normal = NULL;
     if (review->checklist.answers[check] != ANSWER_NO)
         return NULL;
-    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++) {
+    for (const struct finding *f = search->findings; f < search->findings + search->finding_count;
+         f++) {
         if (!is_about(review, f, check))
             continue;
         if (f->standing != STANDING_NORMAL)
@@ -193,10 +197,10 @@ const struct finding *check_finding(const struct review *review, enum check chec
 static bool try_all(struct review *r, struct failure *failure)
 {
     struct checklist *c = &r->checklist;
-    c->is_tried
-        = try_on_leader(r, "pause: leader", trial_window(&r->survey->testbed), &c->pause, failure)
-          && try_on_leader(r, "stop: leader", 0, &c->stop, failure)
-          && try_on_leader(r, "kill: leader", 0, &c->kill, failure);
+    c->is_tried = try_on_leader(r, "pause: leader", injection_window(&r->survey->testbed),
+                                &c->pause, failure)
+                  && try_on_leader(r, "stop: leader", 0, &c->stop, failure)
+                  && try_on_leader(r, "kill: leader", 0, &c->kill, failure);
     return c->is_tried;
 }
 
@@ -227,7 +231,7 @@ bool checklist_try(struct review *review, struct failure *failure)
     c->answers[CHECK_PARTITIONS] = survives(&c->partitions);
     c->answers[CHECK_MAINTENANCE] = survives(&maintenance);
     if (c->answers[CHECK_RENEWAL] == ANSWER_NO)
-        c->renewal_column = renewal_add_column(review->table);
+        c->renewal_trial = renewal_add_trial(review->search);
     return true;
 }
 
@@ -238,9 +242,9 @@ void checklist_answer(struct review *review)
     if (!c->is_tried)
         return;
     (void) vendor_advice_of(review->scenario, "if", review->arena, &is_short);
-    c->knows_stalls
-        = review_values(review) != NULL
-          && (review->adviser->request.min_tolerance > 0 || review->table->bench.ranges.has_stalls);
+    c->knows_stalls = review_values(review) != NULL
+                      && (review->adviser->request.min_tolerance > 0
+                          || review->search->bench.ranges.has_stalls);
     c->answers[CHECK_ROUND_TRIP] = yes_if(review->survey->starts.unstable == 0 && !is_short
                                           && checklist_calm_problem(review) == NULL);
     c->answers[CHECK_STALLS] = answer_stalls(review);

@@ -42,8 +42,8 @@ extern const struct check_words {
 /* A few trials with one fault of the leader. */
 struct leader_trials {
     struct problems problems;
-    struct trial_result worst; /* by its problem, and then by its outage */
-    double median;             /* the median outage in seconds; INFINITY: the cluster stays down */
+    struct injection_result worst; /* by its problem, and then by its outage */
+    double median; /* the median outage in seconds; INFINITY: the cluster stays down */
 };
 
 struct checklist {
@@ -52,7 +52,7 @@ struct checklist {
     struct leader_trials pause, stop, kill;
     struct outcome partitions; /* all partitions of the survey together */
     struct renewal renewal;
-    unsigned renewal_column;    /* of the table, if that line fails; else 0 */
+    unsigned renewal_trial;     /* of the search, if that line fails; else 0 */
     bool is_tried;              /* else all answers are "not checked" */
     enum operation_guard guard; /* of the writes that clients get acknowledged */
     bool knows_stalls;          /* the user has described the stalls of the machines */
@@ -63,7 +63,7 @@ bool checklist_try(struct review *review, struct failure *failure);
 /* Answers the lines that need the values of adviser_measure_candidates(). */
 void checklist_answer(struct review *review);
 
-/* The worst finding of the table that a "no" rests on; or NULL. */
+/* The worst finding of the search that a "no" rests on; or NULL. */
 const struct finding *check_finding(const struct review *review, enum check check);
 /* The worst problem of the cluster without any fault; or NULL. */
 const struct finding *checklist_calm_problem(const struct review *review);

@@ -25,8 +25,8 @@ static void write_split_brain(FILE *out, const struct review *r)
 {
     const struct survey *v = r->survey;
     const struct checklist *c = &r->checklist;
-    const struct problems *written = &candidate_cell(r->table->present, COLUMN_WRITTEN)->problems;
-    const struct phrase pause = phrase_time(trial_window(&v->testbed));
+    const struct problems *written = &candidate_result(r->search->present, TRIAL_WRITTEN)->problems;
+    const struct phrase pause = phrase_time(injection_window(&v->testbed));
     for (size_t i = 0; i < v->case_count; i++)
         if (problems_have(&v->outcomes[i].problems, PROBLEM_SPLIT_BRAIN)) {
             fputs("After ", out);
@@ -67,7 +67,7 @@ static void write_round_trip(FILE *out, const struct review *r)
                 starts->plain);
     else if (calm != NULL)
         fprintf(out, "Even without faults: %s.",
-                symptom_words(r->table, calm->column, calm->symptom));
+                symptom_words(r->search, calm->trial, calm->symptom));
     else if (now == NULL)
         fprintf(out, "None of %u short runs without a failure had an outage.", starts->plain);
     else if (now->year.deposed > 0)
@@ -85,7 +85,7 @@ static void write_stalls(FILE *out, const struct review *r)
     const struct candidate_values *now = review_values(r);
     const struct adviser *a = r->adviser;
     const struct count asked
-        = rule_count(r->table, r->table->present, a->stall_column, SYMPTOM_STALL);
+        = rule_count(r->search, r->search->present, a->stall_trial, SYMPTOM_STALL);
     const struct tolerance *tolerance = &r->survey->tolerance;
     const enum check_answer answer = r->checklist.answers[CHECK_STALLS];
     if (!isinf(tolerance_shortest(tolerance)))
@@ -103,7 +103,7 @@ static void write_stalls(FILE *out, const struct review *r)
     else if (answer == ANSWER_NOT_CHECKED)
         fputs("The runs do not show how many false failovers the stalls cause.", out);
     else
-        fprintf(out, "The scenario has %s.", rates_words(r->table, r->table->present));
+        fprintf(out, "The scenario has %s.", rates_words(r->search, r->search->present));
 }
 
 static void write_renewal(FILE *out, const struct review *r)
@@ -133,7 +133,7 @@ static void write_renewal(FILE *out, const struct review *r)
 
 static struct phrase cost_of(const struct review *r, double outage)
 {
-    const double interval = (double) trial_interval(&r->survey->testbed) / 1e9;
+    const double interval = (double) injection_interval(&r->survey->testbed) / 1e9;
     if (isinf(outage))
         return phrase_format("leaves the cluster down");
     const char *stopped = outage_stops(r->scenario);
@@ -165,7 +165,7 @@ static void write_cases(FILE *out, const struct review *r, const struct outcome 
         return;
     }
     if (outcome_is_fatal(all)) {
-        const struct failure_case *worst = all->worst.trial.failure;
+        const struct failure_case *worst = all->worst.injection.failure;
         fprintf(out, "After %s ", case_words[worst->kind].before);
         case_write_targets(out, r->scenario, worst);
         fputs(": ", out);

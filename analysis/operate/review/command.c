@@ -121,7 +121,7 @@ static enum exit_status review_all(const struct review_request *request, struct 
         all->list[*count].survey = &all->surveys.list[*count];
         good = review_make(&all->list[*count], plan->scenarios[*count], plan->names[*count],
                            options, &failure);
-        progress_end(options->adviser.table.progress);
+        progress_end(options->adviser.search.progress);
         if (good && prints_each)
             reviews_print_variant(all, &all->list[*count]);
     }
@@ -151,7 +151,7 @@ enum exit_status review_cluster(const struct review_request *request)
     enum exit_status status = requirements_read(&required, &request->require, &arena);
     if (status == EXIT_WELL)
         status = review_input_read(&all->input, &request->import, &request->plan, &arena);
-    options.adviser.table.goals = requirements_as_goals(&required);
+    options.adviser.search.goals = requirements_as_goals(&required);
     options.adviser.is_imported = all->input.is_imported;
     options.is_misconfigured = all->input.misconfigurations.count > 0;
     options.cluster = all->input.imported.cluster;

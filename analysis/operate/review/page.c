@@ -84,7 +84,7 @@ static void put_change(const struct writer *w, unsigned index)
     }
     if (c->steps.count == 0) {
         sheet_put(p, SHEET_PARAGRAPH, "To try the change in Conclave, add:");
-        sheet_put_code(p, changes_options(w->review->table, c->settings));
+        sheet_put_code(p, changes_options(w->review->search, c->settings));
     }
     if (c->source != NULL)
         sheet_put(p, SHEET_NOTE, "Source: %s.", c->source);
@@ -115,14 +115,15 @@ static void put_advice(const struct sheet *p, const struct review *r)
                                           line->text + 1));
         else if (!is_about_change(line->label))
             sheet_put_marked(p, is_about_problem(line->label) ? SHEET_PROBLEM : SHEET_PARAGRAPH,
-                             advice_sentences(r->table, &lines, index, index + 1, ""));
+                             advice_sentences(r->search, &lines, index, index + 1, ""));
     }
 }
 
-static bool scenario_has_problem(const struct advice_table *t)
+static bool scenario_has_problem(const struct advice_search *search)
 {
-    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
-        if (f->column == COLUMN_WRITTEN && f->standing != STANDING_NORMAL)
+    for (const struct finding *f = search->findings; f < search->findings + search->finding_count;
+         f++)
+        if (f->trial == TRIAL_WRITTEN && f->standing != STANDING_NORMAL)
             return true;
     return false;
 }
@@ -135,7 +136,7 @@ static void put_answer(struct writer *w)
     put_advice(p, r);
     if (w->all->surveys.count == 1)
         put_remarks(p, &w->all->input);
-    put_assumptions(w, COVERS_NO_MORE | (scenario_has_problem(r->table) ? COVERS_FAULTS : 0));
+    put_assumptions(w, COVERS_NO_MORE | (scenario_has_problem(r->search) ? COVERS_FAULTS : 0));
     sheet_put_marked(p, SHEET_NOTE, REVIEW_PREMISE);
     sheet_put_html(p, "</div>\n");
     for (unsigned i = 0; i < r->changes.count && i < CHANGES_SHOWN; i++)
@@ -233,7 +234,7 @@ static void put_failures(struct writer *w)
     if (v->problems.of_writes && crash_is_known(&v->crash) && !crash_stays_down(&v->crash))
         fprintf(out, "The bound for a crash, %s, also adds one write interval of %s. ",
                 phrase_estimate(v->crash.bound, ROUND_UP).text,
-                phrase_time(trial_interval(&v->testbed)).text);
+                phrase_time(injection_interval(&v->testbed)).text);
     answer_write_limits(out, v);
     put_lines(p, SHEET_NOTE, builder_close(&b));
     put_assumptions(w, COVERS_WRITES);
@@ -301,16 +302,17 @@ static void put_alerts(const struct writer *w)
 
 /* ---- Reproducing the trials ------------------------------------------------------------------ */
 
-static const char *command_of(const struct writer *w, const struct trial *trial)
+static const char *command_of(const struct writer *w, const struct injection *injection)
 {
-    return trial_command(w->sheet->arena, &w->review->survey->testbed, trial, w->all->input.path);
+    return injection_command(w->sheet->arena, &w->review->survey->testbed, injection,
+                             w->all->input.path);
 }
 
-static void put_trial(const struct writer *w, const char *name, const struct trial *trial)
+static void put_trial(const struct writer *w, const char *name, const struct injection *injection)
 {
     sheet_put(w->sheet, SHEET_NOTE, "%s (measured from %s on):", name,
-              phrase_instant(trial->at).text);
-    sheet_put_code(w->sheet, command_of(w, trial));
+              phrase_instant(injection->at).text);
+    sheet_put_code(w->sheet, command_of(w, injection));
 }
 
 static void put_commands(const struct writer *w)
@@ -328,13 +330,14 @@ static void put_commands(const struct writer *w)
             continue;
         struct builder b;
         case_write_line(builder_open(&b, p->arena), v, i);
-        put_trial(w, arena_format(p->arena, "After %s", builder_close(&b)), &line.worst.trial);
-        if (strcmp(command_of(w, &line.losing.trial), command_of(w, &line.worst.trial)) != 0)
-            put_trial(w, "The most lost writes in that case", &line.losing.trial);
+        put_trial(w, arena_format(p->arena, "After %s", builder_close(&b)), &line.worst.injection);
+        if (strcmp(command_of(w, &line.losing.injection), command_of(w, &line.worst.injection))
+            != 0)
+            put_trial(w, "The most lost writes in that case", &line.losing.injection);
     }
     if (r->checklist.is_tried) {
-        put_trial(w, "A long pause", &r->checklist.pause.worst.trial);
-        put_trial(w, "A clean shutdown", &r->checklist.stop.worst.trial);
+        put_trial(w, "A long pause", &r->checklist.pause.worst.injection);
+        put_trial(w, "A clean shutdown", &r->checklist.stop.worst.injection);
     }
     sheet_end_fold(p);
 }

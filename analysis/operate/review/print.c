@@ -91,7 +91,7 @@ void reviews_print_variant(const struct reviews *all, const struct review *r)
     /* The table of all variants has what the cluster survives. */
     for (const struct advice_line *line = lines.all; line < lines.all + lines.count; line++)
         if (is_about_gap(line->label))
-            text_printf("  %s.\n", advice_line_words(r->table, line));
+            text_printf("  %s.\n", advice_line_words(r->search, line));
     for (const struct change *c = r->changes.list; c < r->changes.list + r->changes.count; c++)
         text_printf("  %s %u:  %s\n", change_kind(c), c->number, c->name);
     (void) fflush(text_out());
@@ -124,15 +124,16 @@ void reviews_print(const struct reviews *all, bool has_page)
 
 static void json_verdict(struct json *j, const struct reviews *all, const struct review *r)
 {
-    /* The table's verdict is older than the survey. */
-    const bool is_outdated = r->table->verdict == ADVICE_KEEP && r->survey->verdict.failure != NULL;
-    const enum advice_verdict ruling = is_outdated ? ADVICE_CANNOT_TELL : r->table->verdict;
+    /* The search's verdict is older than the survey. */
+    const bool is_outdated
+        = r->search->verdict == ADVICE_KEEP && r->survey->verdict.failure != NULL;
+    const enum advice_verdict ruling = is_outdated ? ADVICE_CANNOT_TELL : r->search->verdict;
     json_begin(j, NULL, '{');
     json_text(j, "variant", r->survey->name);
     json_text(j, "verdict", review_verdict_keys[r->verdict]);
     json_text(j, "headline", review_headline(r, &all->input));
     json_text(j, "question", r->question);
-    json_text(j, "ruling", r->table->bench.ranges.count > 0 ? advice_verdict_keys[ruling] : NULL);
+    json_text(j, "ruling", r->search->bench.ranges.count > 0 ? advice_verdict_keys[ruling] : NULL);
     alert_rules_write_json(j, &r->alerts);
     json_end(j, '}');
 }
@@ -148,9 +149,9 @@ static void json_changes(struct json *j, const struct review *r)
         json_text(j, "reason", c->reason);
         json_text(j, "source", c->source);
         fix_changes_write_json(j, c->settings);
-        candidate_write_remains(j, r->table,
+        candidate_write_remains(j, r->search,
                                 c->is_optional ? c->candidate : survey_needed_candidate(r->survey),
-                                c->column);
+                                c->trial);
         change_steps_json(j, &c->steps);
         json_end(j, '}');
     }

@@ -66,7 +66,7 @@ static const struct yaml nothing = {.kind = YAML_MAP};
 
 static enum emergency how_down(const struct scenario *s, const struct outcome *line)
 {
-    if (line->worst.trial.failure->kind == CASE_STORE || line->lacks_store)
+    if (line->worst.injection.failure->kind == CASE_STORE || line->lacks_store)
         return EMERGENCY_NO_STORE;
     /* If no member is left, or writes hang, it matters whether the members form a quorum at all. */
     const bool lacks_members
@@ -371,7 +371,7 @@ void recovery_put(const struct sheet *sheet, const struct review *review)
         }
         sheet_put_html(sheet, "<div class=\"emergency\">");
         sheet_put(sheet, SHEET_SUBHEADING, "%s",
-                  table_worded(review->table, emergencies[emergency].heading));
+                  system_worded(review->search, emergencies[emergency].heading));
         sheet_put(sheet, SHEET_NOTE, "After %s.", r.failures);
         if (r.step_count == 0)
             sheet_put(sheet, SHEET_PARAGRAPH, "Conclave knows no documented procedure for this.");

@@ -40,7 +40,7 @@ struct renewal renewal_of(const struct scenario *scenario)
     return r;
 }
 
-static bool measure(const struct cell_job *job, const void *, struct testbed *testbed)
+static bool measure(const struct result_job *job, const void *, struct testbed *testbed)
 {
     const struct renewal r = renewal_of(job->scenario);
     const unsigned phases = tolerance_phases(testbed);
@@ -50,14 +50,14 @@ static bool measure(const struct cell_job *job, const void *, struct testbed *te
                             job->failure))
         return false;
     const uint64_t failing = holds ? 0 : phases;
-    job->cell->counts[SYMPTOM_STALL] = (struct count){phases, failing, failing, .amount = !holds};
-    job->cell->depth = DEPTH_VERIFY;
+    job->result->counts[SYMPTOM_STALL] = (struct count){phases, failing, failing, .amount = !holds};
+    job->result->depth = DEPTH_VERIFY;
     return true;
 }
 
-static bool run_renewal(const struct cell_job *job, const struct column *column)
+static bool run_renewal(const struct result_job *job, const struct trial *trial)
 {
-    return column_with_testbed(job, column, measure);
+    return trial_with_testbed(job, trial, measure);
 }
 
 static struct phrase renewal_words(struct count count)
@@ -65,11 +65,11 @@ static struct phrase renewal_words(struct count count)
     return phrase_format("%s", count.failing > 0 ? "some" : "none");
 }
 
-unsigned renewal_add_column(struct advice_table *table)
+unsigned renewal_add_trial(struct advice_search *search)
 {
-    const bool is_lease = renewal_of(table->bench.scenario).is_lease;
-    return table_add_column(table,
-                            &(struct column){is_lease ? "one lost renewal" : "one lost heartbeat",
-                                             ROLE_REMARK, PART_CHECKLIST, run_renewal,
-                                             .words = renewal_words, .is_late = true});
+    const bool is_lease = renewal_of(search->bench.scenario).is_lease;
+    return search_add_trial(search,
+                            &(struct trial){is_lease ? "one lost renewal" : "one lost heartbeat",
+                                            ROLE_REMARK, PART_CHECKLIST, run_renewal,
+                                            .words = renewal_words, .is_late = true});
 }

@@ -13,7 +13,7 @@ struct renewal {
 
 struct renewal renewal_of(const struct scenario *scenario);
 
-/* Adds a late column, for present settings that do not survive it. Returns its index. */
-unsigned renewal_add_column(struct advice_table *table);
+/* Adds a late trial, for present settings that do not survive it. Returns its index. */
+unsigned renewal_add_trial(struct advice_search *search);
 
 #endif

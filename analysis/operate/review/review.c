@@ -7,29 +7,30 @@
 #define KEY(name, key) key,
 const char *const review_verdict_keys[] = {REVIEW_VERDICTS(KEY)};
 
-/* Whether a problem beside the table's question is left. A lesser one yields to a change. */
-static bool leaves_problem(const struct advice_table *t, bool has_change)
+/* Whether a problem beside the search's question is left. A lesser one yields to a change. */
+static bool leaves_problem(const struct advice_search *search, bool has_change)
 {
-    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
-        if (f->standing == STANDING_OTHER && !finding_is_fixed(t, f)
-            && (!has_change || symptom_of(t, f)->rank <= RANK_DOWN))
+    for (const struct finding *f = search->findings; f < search->findings + search->finding_count;
+         f++)
+        if (f->standing == STANDING_OTHER && !finding_is_fixed(search, f)
+            && (!has_change || symptom_of(search, f)->rank <= RANK_DOWN))
             return true;
     return false;
 }
 
 static enum review_verdict verdict_of(const struct review *r)
 {
-    const struct advice_table *t = r->table;
+    const struct advice_search *search = r->search;
     const struct survey *v = r->survey;
-    const bool has_change = survey_needed_candidate(v) != t->present;
+    const bool has_change = survey_needed_candidate(v) != search->present;
     if (r->is_unrecognised)
         return REVIEW_CANNOT_TELL;
-    if (t->verdict == ADVICE_NO_FIX)
+    if (search->verdict == ADVICE_NO_FIX)
         return REVIEW_NO_FIX;
-    if (t->verdict == ADVICE_CANNOT_TELL
-        && (!has_change || rule_unmet(t) != 0 || t->objection != NULL))
+    if (search->verdict == ADVICE_CANNOT_TELL
+        && (!has_change || rule_unmet(search) != 0 || search->objection != NULL))
         return REVIEW_CANNOT_TELL;
-    if (leaves_problem(t, has_change))
+    if (leaves_problem(search, has_change))
         return budget_left_out(&r->adviser->budget, PART_FIXES) ? REVIEW_CANNOT_TELL
                                                                 : REVIEW_NO_FIX;
     if (has_change)
@@ -43,14 +44,14 @@ bool review_make(struct review *review, const struct scenario *scenario, const c
 {
     struct survey *v = review->survey;
     struct adviser_request request = options->adviser;
-    review->scenario = request.table.scenario = scenario;
+    review->scenario = request.search.scenario = scenario;
     review->arena = options->arena;
     review->question = scenario_provenance(scenario)->observed.question;
     review->cluster = options->cluster;
     review->is_unrecognised = options->is_unrecognised;
     survey_open(v, name, &request, review->arena);
     review->adviser = v->adviser;
-    review->table = &v->adviser->table;
+    review->search = &v->adviser->search;
     const bool only_alerts
         = options->is_misconfigured || (options->only_alerts && !advice_has_goals(&request));
     review->verdict = REVIEW_CANNOT_TELL;
@@ -59,7 +60,7 @@ bool review_make(struct review *review, const struct scenario *scenario, const c
         return false;
     if (only_alerts)
         return survey_judge(v, failure);
-    survey_add_columns(v);
+    survey_add_trials(v);
     if (!checklist_try(review, failure) || !adviser_blame(v->adviser, true, failure)
         || !adviser_add_adjustments(v->adviser, failure) || !survey_retry_survived(v, failure)
         || !adviser_measure_candidates(v->adviser, true, &v->crash, failure)
@@ -69,7 +70,7 @@ bool review_make(struct review *review, const struct scenario *scenario, const c
     changes_list(review);
     review->verdict = verdict_of(review);
     if (review->verdict == REVIEW_CANNOT_TELL)
-        adviser_doubt(v->adviser, review->table->present, &v->verdict);
+        adviser_doubt(v->adviser, review->search->present, &v->verdict);
     return true;
 }
 
@@ -80,6 +81,6 @@ void review_close(struct review *review)
 
 const struct candidate_values *review_values(const struct review *review)
 {
-    const struct candidate_values *now = adviser_values(review->adviser, review->table->present);
+    const struct candidate_values *now = adviser_values(review->adviser, review->search->present);
     return now != NULL && now->is_measured ? now : NULL;
 }

@@ -1,5 +1,5 @@
 /* The review of one cluster. It joins the choice of `tune`, the survey of `survive` and the
- * checklist in one table, which decides the verdict. answer.h puts the result into words. */
+ * checklist in one search, which decides the verdict. answer.h puts the result into words. */
 #ifndef CONCLAVE_REVIEW_REVIEW_H
 #define CONCLAVE_REVIEW_REVIEW_H
 
@@ -21,9 +21,9 @@ extern const char *const review_verdict_keys[REVIEW_VERDICT_COUNT];
 
 struct review {
     const struct scenario *scenario;
-    struct survey *survey;      /* borrowed; `survive` prints a list of them */
-    struct adviser *adviser;    /* the survey's */
-    struct advice_table *table; /* the adviser's */
+    struct survey *survey;        /* borrowed; `survive` prints a list of them */
+    struct adviser *adviser;      /* the survey's */
+    struct advice_search *search; /* the adviser's */
     bool is_unrecognised;
     const char *question;    /* `observed.question`; or NULL */
     struct cluster *cluster; /* as in the options */
@@ -37,9 +37,9 @@ struct review {
 struct review_options {
     struct adviser_request adviser; /* but for the scenario */
     struct arena *arena;
-    bool only_alerts;      /* without goals, the survey and the alerts are enough */
-    bool is_misconfigured; /* the answer then needs no trials, either */
-    bool is_unrecognised; /* the user's files show nothing of the system */
+    bool only_alerts;        /* without goals, the survey and the alerts are enough */
+    bool is_misconfigured;   /* the answer then needs no trials, either */
+    bool is_unrecognised;    /* the user's files show nothing of the system */
     struct cluster *cluster; /* what `import` has read; NULL: the user gave a scenario */
 };
 

@@ -10,7 +10,7 @@
 
 struct planning {
     struct change_steps *steps;
-    struct advice_table *table;
+    struct advice_search *search;
     const struct adjustment *const *adjustments;
     unsigned adjustment_count;
     const char *system;
@@ -57,7 +57,7 @@ static void add_setting(struct planning *p, const char *key, const char *value)
         p->settings[i].is_for_all |= value == NULL;
         return;
     }
-    if (value == NULL && !tune_setting_read(&now, p->table->bench.scenario, name))
+    if (value == NULL && !tune_setting_read(&now, p->search->bench.scenario, name))
         return;
     p->settings[i] = (struct setting_change){
         name, value != NULL ? value : arena_format(p->steps->arena, "%s", now.written),
@@ -91,7 +91,7 @@ static const char *place_of(const struct planning *p, const struct yaml *way, co
                             e->count > 0 ? ", so that its lines change like this" : "");
     const char *then = yaml_text_of(way, "then");
     if (then == NULL)
-        then = rollout_restarts(p->table->bench.scenario, arena);
+        then = rollout_restarts(p->search->bench.scenario, arena);
     if (e->count > 0)
         where = e->lacks_members ? "in the lines below, and likewise for the other members"
                                  : "in the lines below";
@@ -175,7 +175,7 @@ static void add_rollout(struct planning *p)
         if (adjustments[i].fix.changes.count > 0)
             rest.adjustments[rest.adjustment_count++] = &adjustments[i];
     }
-    const struct rollout rollout = rollout_of(p->table, &rest, 0);
+    const struct rollout rollout = rollout_of(p->search, &rest, 0);
     const char *begin = yaml_text_of(p->change, "begin");
     for (unsigned i = 0; i < rollout.count; i++) {
         struct change_step step = {.words = rollout.steps[i]};
@@ -205,16 +205,16 @@ static void add_equal_values(struct planning *p, const struct fix_changes *chang
                         .words.where = arena_format(p->steps->arena, "%s for every member", text)});
 }
 
-struct change_steps change_steps_of(struct advice_table *table, const struct candidate *candidate,
+struct change_steps change_steps_of(struct advice_search *search, const struct candidate *candidate,
                                     const struct fix_changes *changes, struct cluster *cluster)
 {
-    const struct translation *system = scenario_translation(table->bench.scenario);
-    struct change_steps steps = {.cluster = cluster, .arena = &table->arena};
+    const struct translation *system = scenario_translation(search->bench.scenario);
+    struct change_steps steps = {.cluster = cluster, .arena = &search->arena};
     if (system == NULL)
         return steps;
     steps.placeholders = yaml_find(system->system->file, "placeholders", NULL);
     struct planning p = {&steps,
-                         table,
+                         search,
                          candidate->adjustments,
                          candidate->adjustment_count,
                          system->system->name,

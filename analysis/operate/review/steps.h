@@ -24,7 +24,7 @@ struct change_steps {
 };
 
 /* For the candidate's adjustments, which make these changes. `cluster` can be NULL. */
-struct change_steps change_steps_of(struct advice_table *table, const struct candidate *candidate,
+struct change_steps change_steps_of(struct advice_search *search, const struct candidate *candidate,
                                     const struct fix_changes *changes, struct cluster *cluster);
 
 /* ---- steps_words.c --------------------------------------------------------------------------- */

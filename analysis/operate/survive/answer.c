@@ -21,7 +21,7 @@ struct phrase outcome_phrase(const struct outcome *outcome)
         return phrase_format("unsafe");
     if (outcome_kind(outcome) != OUTCOME_FAILS_OVER)
         return phrase_format("%s", outcome_words[outcome_kind(outcome)]);
-    return phrase_estimate(trial_outage(&outcome->worst), ROUND_UP);
+    return phrase_estimate(injection_outage(&outcome->worst), ROUND_UP);
 }
 
 struct phrase lost_writes_phrase(const struct outcome *outcome)
@@ -260,7 +260,7 @@ static void write_notes(FILE *out, const struct survey *survey, bool with_tolera
           out);
     if (problems_have(&survey->problems, PROBLEM_LOST_WRITES))
         fprintf(out, "The trials write every %s, so they can miss a shorter loss of writes.\n",
-                phrase_time(trial_interval(&survey->testbed)).text);
+                phrase_time(injection_interval(&survey->testbed)).text);
     if (with_tolerance && write_tolerance(out, survey, "The leader survives") > 0)
         fputs(".\n", out);
     write_endless_stalls(out, survey);

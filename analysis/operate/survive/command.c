@@ -39,7 +39,7 @@ bool surveys_fit(const struct plan *plan, const char *command, struct failure *f
 bool survey_judge(struct survey *v, struct failure *failure)
 {
     struct adviser *a = v->adviser;
-    const struct candidate *present = a->table.present;
+    const struct candidate *present = a->search.present;
     const bool is_unsure = v->is_unstable || v->is_undecided;
     if (present != NULL && !adviser_judge(a, present, &v->verdict, failure))
         return false;
@@ -50,7 +50,7 @@ bool survey_judge(struct survey *v, struct failure *failure)
                                            .is_violated = true};
     else if (is_unsure && v->required.count > 0 && v->verdict.failure == NULL)
         v->verdict.failure = "your goals were not tested in every failure";
-    else if (is_unsure || present == NULL || a->table.verdict == ADVICE_CANNOT_TELL)
+    else if (is_unsure || present == NULL || a->search.verdict == ADVICE_CANNOT_TELL)
         adviser_doubt(a, present, &v->verdict);
     return true;
 }
@@ -85,10 +85,10 @@ static bool survey_one(struct survey *survey, struct failure *failure)
     struct adviser *a = survey->adviser;
     if (!adviser_choose(a, failure) || !survey_make(survey, failure))
         return false;
-    survey_add_columns(survey);
+    survey_add_trials(survey);
     return adviser_blame(a, true, failure) && adviser_add_adjustments(a, failure)
            && survey_retry_survived(survey, failure)
-           && (a->table.choice == a->table.present
+           && (a->search.choice == a->search.present
                || adviser_measure_candidates(a, false, &survey->crash, failure))
            && survey_judge(survey, failure);
 }
@@ -110,7 +110,7 @@ static enum exit_status survey_all(const struct survive_request *request, const 
     bool good = surveys_fit(plan, "survive", &failure);
     for (; good && all->count < plan->variant_count; all->count++) {
         struct survey *survey = &all->list[all->count];
-        each.table.scenario = plan->scenarios[all->count];
+        each.search.scenario = plan->scenarios[all->count];
         survey_open(survey, plan->names[all->count], &each, arena);
         good = survey_one(survey, &failure);
         progress_end(&progress);

@@ -12,17 +12,17 @@
 
 uint64_t survey_problems(const struct survey *survey)
 {
-    const struct advice_table *t = &survey->adviser->table;
-    return rule_findings(t, STANDING_ASKED) | rule_findings(t, STANDING_OTHER);
+    const struct advice_search *search = &survey->adviser->search;
+    return rule_findings(search, STANDING_ASKED) | rule_findings(search, STANDING_OTHER);
 }
 
 bool survey_is_complete(const struct survey *survey)
 {
-    const struct advice_table *t = &survey->adviser->table;
+    const struct advice_search *search = &survey->adviser->search;
     bool is_complete = (survey->adviser->budget.untried & ((1u << PART_FIXES) - 1)) == 0;
-    for (unsigned column = 0; column < t->column_count; column++)
-        is_complete
-            &= !t->columns[column].is_late || candidate_has_depth(t->present, column, DEPTH_SCREEN);
+    for (unsigned trial = 0; trial < search->trial_count; trial++)
+        is_complete &= !search->trials[trial].is_late
+                       || candidate_has_depth(search->present, trial, DEPTH_SCREEN);
     return is_complete;
 }
 
@@ -78,10 +78,10 @@ static void write_lost_with_fix(FILE *out, const struct survey *v)
 {
     const struct candidate *fix = survey_needed_candidate(v);
     for (size_t i = 0; i < v->case_count; i++) {
-        const unsigned column = v->outcomes[i].column;
-        if (column == 0 || !survives(&v->outcomes[i]) || v->cases[i].kind != CASE_STORE)
+        const unsigned trial = v->outcomes[i].trial;
+        if (trial == 0 || !survives(&v->outcomes[i]) || v->cases[i].kind != CASE_STORE)
             continue;
-        const struct outcome with_fix = {.problems = candidate_cell(fix, column)->problems};
+        const struct outcome with_fix = {.problems = candidate_result(fix, trial)->problems};
         if (outcome_is_fatal(&with_fix)) {
             fputs("; with the fix, it does not survive ", out);
             case_write_line(out, v, i);
@@ -128,7 +128,7 @@ static const char *fatal_words(const struct survey *v, size_t index, const struc
     if (worst->by_design)
         wording_put(out, wording, phrase_format(", because %s", problem_design(worst)).text);
     const struct finding *f = survey_finding(v, index);
-    if (f != NULL && f->fix != NULL && finding_is_fixed(&v->adviser->table, f))
+    if (f != NULL && f->fix != NULL && finding_is_fixed(&v->adviser->search, f))
         fputs(f->fix->adjustment_count <= survey_needed_candidate(v)->adjustment_count
                   ? "; with the fix, it does"
                   : "; with the option, it does",
@@ -175,16 +175,16 @@ static void write_lost_writes(FILE *out, const struct survey *v)
 /* A normal finding can be split brain. The lines above name only the survey's. */
 static void write_unsafe_by_design(FILE *out, const struct survey *v)
 {
-    struct advice_table *t = &v->adviser->table;
+    struct advice_search *search = &v->adviser->search;
     uint64_t unsafe = 0;
-    for (unsigned i = 0; i < t->finding_count; i++) {
-        const struct symptom *s = symptom_of(t, &t->findings[i]);
-        if (s->rank == RANK_SAFETY && t->findings[i].fix == NULL
+    for (unsigned i = 0; i < search->finding_count; i++) {
+        const struct symptom *s = symptom_of(search, &search->findings[i]);
+        if (s->rank == RANK_SAFETY && search->findings[i].fix == NULL
             && !problems_have(&v->problems, s->problem))
-            unsafe |= FINDING_BIT(i) & rule_findings(t, STANDING_NORMAL);
+            unsafe |= FINDING_BIT(i) & rule_findings(search, STANDING_NORMAL);
     }
-    if (unsafe != 0 && t->verdict != ADVICE_KEEP) /* else the first lines name them as risks */
-        fprintf(out, "as with the defaults: %s", findings_words(t, unsafe));
+    if (unsafe != 0 && search->verdict != ADVICE_KEEP) /* else the first lines name them as risks */
+        fprintf(out, "as with the defaults: %s", findings_words(search, unsafe));
 }
 
 static void write_crash(FILE *out, const struct survey *v)
@@ -205,32 +205,33 @@ static void write_crash(FILE *out, const struct survey *v)
 
 /* ---- All lines ------------------------------------------------------------------------------- */
 
-/* The table's verdict is older than the late findings. */
+/* The search's verdict is older than the late findings. */
 static void add_late_problems(struct advice_lines *lines, const struct survey *v)
 {
-    struct advice_table *t = &v->adviser->table;
+    struct advice_search *search = &v->adviser->search;
     uint64_t unfixed = 0;
-    for (unsigned i = 0; i < t->finding_count; i++)
-        unfixed |= t->findings[i].fix == NULL ? FINDING_BIT(i) & survey_problems(v) : 0;
-    advice_add_line(lines, LABELLED_PROBLEM, findings_words(t, survey_problems(v)));
-    if (t->addition_count > 0 && !t->additions[0].is_optional)
+    for (unsigned i = 0; i < search->finding_count; i++)
+        unfixed |= search->findings[i].fix == NULL ? FINDING_BIT(i) & survey_problems(v) : 0;
+    advice_add_line(lines, LABELLED_PROBLEM, findings_words(search, survey_problems(v)));
+    if (search->addition_count > 0 && !search->additions[0].is_optional)
         advice_add_line(lines, LABELLED_FIX,
-                        changes_options(t, &survey_needed_candidate(v)->changes));
+                        changes_options(search, &survey_needed_candidate(v)->changes));
     if (unfixed != 0)
         advice_add_line(
-            lines, budget_left_out(t->bench.budget, PART_FIXES) ? LABELLED_UNSURE : LABELLED_NO_FIX,
+            lines,
+            budget_left_out(search->bench.budget, PART_FIXES) ? LABELLED_UNSURE : LABELLED_NO_FIX,
             arena_format(v->arena, "no change that was tried fixes %s",
-                         unfixed == survey_problems(v) ? "this" : findings_words(t, unfixed)));
+                         unfixed == survey_problems(v) ? "this" : findings_words(search, unfixed)));
     if (unfixed != 0)
-        advice_add_line(lines, LABELLED_UNTRIED, advice_longer_timeouts(t, unfixed));
+        advice_add_line(lines, LABELLED_UNTRIED, advice_longer_timeouts(search, unfixed));
 }
 
 const struct candidate *survey_needed_candidate(const struct survey *survey)
 {
-    const struct advice_table *t = &survey->adviser->table;
-    const struct candidate *candidate = t->choice;
-    for (unsigned i = 0; i < t->addition_count && !t->additions[i].is_optional; i++)
-        candidate = t->additions[i].candidate;
+    const struct advice_search *search = &survey->adviser->search;
+    const struct candidate *candidate = search->choice;
+    for (unsigned i = 0; i < search->addition_count && !search->additions[i].is_optional; i++)
+        candidate = search->additions[i].candidate;
     return candidate;
 }
 
@@ -245,13 +246,13 @@ struct advice_lines survey_lines(const struct survey *survey, const char *doubt)
     if (fails_first)
         advice_add_line(&lines, advice.all[0].label, advice.all[0].text);
     add_written(&lines, LABELLED_FAIL, survey, write_unmet);
-    if (survey->adviser->table.verdict == ADVICE_KEEP)
+    if (survey->adviser->search.verdict == ADVICE_KEEP)
         add_late_problems(&lines, survey);
     const bool may_reassure = lines.count == 0 && survey->verdict.failure == NULL
                               && !survey->is_unstable && survey_is_complete(survey);
     /* The table would mark the present settings as the choice. */
     const bool is_outdated
-        = survey->adviser->table.verdict == ADVICE_KEEP && survey_problems(survey) != 0;
+        = survey->adviser->search.verdict == ADVICE_KEEP && survey_problems(survey) != 0;
     for (unsigned i = fails_first; i <= advice.count; i++) {
         if (i == advice.before_grid && !is_outdated)
             lines.grid = advice.grid;
@@ -261,7 +262,7 @@ struct advice_lines survey_lines(const struct survey *survey, const char *doubt)
     if (may_reassure)
         adviser_add_reassurance(&lines, survey->adviser);
     if (survey->adviser->request.ignores_faults
-        && has_any_fault(survey->adviser->request.table.scenario))
+        && has_any_fault(survey->adviser->request.search.scenario))
         advice_add_line(&lines, LABELLED_UNTRIED,
                         "the scenario's own faults; `conclave review` runs them");
     if (survey->adviser->omits_rate_objective)

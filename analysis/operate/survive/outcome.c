@@ -32,9 +32,9 @@ bool outcome_is_fatal(const struct outcome *outcome)
     return problems_worst(&outcome->problems) < PROBLEM_LOST_WRITES;
 }
 
-bool replacement_is_unfinished(const struct trial_result *result)
+bool replacement_is_unfinished(const struct injection_result *result)
 {
-    return result->trial.failure->kind == CASE_REPLACEMENT && !result->spare_votes;
+    return result->injection.failure->kind == CASE_REPLACEMENT && !result->spare_votes;
 }
 
 static double lost_writes(const struct problems *problems)
@@ -53,18 +53,18 @@ double outcome_lost_writes(const struct outcome *outcome)
 #define RANKS 6
 
 /* The first rank that differs decides. The last one prefers a short command. */
-static void rank(const struct trial_result *r, double ranks[RANKS])
+static void rank(const struct injection_result *r, double ranks[RANKS])
 {
     const enum outcome_kind kind = outcome_kind_of(&r->problems);
     ranks[0] = problems_have(&r->problems, PROBLEM_VIOLATION);
     ranks[1] = kind;
     ranks[2] = kind < OUTCOME_SPLIT_BRAIN && replacement_is_unfinished(r);
     ranks[3] = kind == OUTCOME_SPLIT_BRAIN ? lost_writes(&r->problems) : 0;
-    ranks[4] = kind == OUTCOME_DOWN ? 0 : trial_outage(r);
-    ranks[5] = *r->trial.setup == '\0';
+    ranks[4] = kind == OUTCOME_DOWN ? 0 : injection_outage(r);
+    ranks[5] = *r->injection.setup == '\0';
 }
 
-static bool is_worse(const struct trial_result *a, const struct trial_result *b)
+static bool is_worse(const struct injection_result *a, const struct injection_result *b)
 {
     double x[RANKS], y[RANKS];
     rank(a, x);
@@ -91,7 +91,7 @@ void outcome_add(struct outcome *outcome, const struct outcome *more)
     problems_add(&outcome->problems, &more->problems);
 }
 
-void outcome_add_trial(struct outcome *outcome, const struct trial_result *result)
+void outcome_add_trial(struct outcome *outcome, const struct injection_result *result)
 {
     outcome_add(outcome, &(struct outcome){result->problems, *result, *result,
                                            .breaks_requirement = result->breaks_requirement});
@@ -100,7 +100,7 @@ void outcome_add_trial(struct outcome *outcome, const struct trial_result *resul
 static const char *why_down(const struct outcome *o)
 {
     const struct problems *problems = &o->worst.problems;
-    if (o->worst.trial.failure->kind == CASE_STORE && problems->down == DOWN_NO_LEADER)
+    if (o->worst.injection.failure->kind == CASE_STORE && problems->down == DOWN_NO_LEADER)
         return "no member can be leader without the store";
     if (*o->quorum_loss.text != '\0')
         return o->quorum_loss.text;
@@ -130,7 +130,7 @@ const char *outcome_reason(const struct outcome *outcome)
         return why_down(outcome);
     if (kind == OUTCOME_SPLIT_BRAIN)
         return "split brain (two leaders accept writes)";
-    if (outcome->worst.trial.failure->kind == CASE_REPLACEMENT)
+    if (outcome->worst.injection.failure->kind == CASE_REPLACEMENT)
         return outcome->worst.spare_votes ? "remove, then add: the new member becomes a voter"
                                           : "remove, then add: the new member is still no voter";
     if (problems_have(&outcome->worst.problems, PROBLEM_LEADER_CHANGES))

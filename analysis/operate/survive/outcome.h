@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_SURVIVE_OUTCOME_H
 #define CONCLAVE_SURVIVE_OUTCOME_H
 
-#include "analysis/adviser/testbed/trial.h"
+#include "analysis/adviser/testbed/injection.h"
 #include "analysis/base/phrase.h"
 
 /* X(NAME, word in JSON, words): from the best to the worst, in the order of the problems. */
@@ -19,16 +19,17 @@ extern const char *const outcome_keys[OUTCOME_KIND_COUNT], *const outcome_words[
 
 /* All zero: no trials yet. */
 struct outcome {
-    struct problems problems;   /* of all trials; `runs` is their number */
-    struct trial_result worst;  /* by its problems other than lost writes, and then by its outage */
-    struct trial_result losing; /* the one that lost the most writes, if any did */
-    struct phrase quorum_loss;  /* why too few nodes are left after `worst`; or "" */
+    struct problems problems; /* of all trials; `runs` is their number */
+    struct injection_result
+        worst; /* by its problems other than lost writes, and then by its outage */
+    struct injection_result losing; /* the one that lost the most writes, if any did */
+    struct phrase quorum_loss;      /* why too few nodes are left after `worst`; or "" */
     bool lacks_store, lacks_quorum; /* they are the store; some are left, but no quorum */
-    unsigned column;                /* of the adviser's table, for this case's line; 0: none */
+    unsigned trial;                 /* of the adviser's search, for this case's line; 0: none */
     bool breaks_requirement;        /* in any trial */
 };
 
-void outcome_add_trial(struct outcome *outcome, const struct trial_result *result);
+void outcome_add_trial(struct outcome *outcome, const struct injection_result *result);
 void outcome_add(struct outcome *outcome, const struct outcome *more);
 
 enum outcome_kind outcome_kind_of(const struct problems *problems);
@@ -37,7 +38,7 @@ enum outcome_kind outcome_kind(const struct outcome *outcome);
 /* Whether the cluster does not survive: a problem is worse than lost writes. */
 bool outcome_is_fatal(const struct outcome *outcome);
 /* Whether a replacement ended before the new member had a vote. */
-bool replacement_is_unfinished(const struct trial_result *result);
+bool replacement_is_unfinished(const struct injection_result *result);
 /* In seconds; INFINITY if a split brain loses writes for as long as the failure lasts. */
 double outcome_lost_writes(const struct outcome *outcome);
 

@@ -32,12 +32,12 @@ static const char *text_of(const struct printer *p, void (*write)(FILE *, const 
 static const char *answer_sentences(const struct survey *v)
 {
     const struct advice_lines lines = survey_lines(v, "");
-    return advice_sentences(&v->adviser->table, &lines, 0, lines.count, "\n");
+    return advice_sentences(&v->adviser->search, &lines, 0, lines.count, "\n");
 }
 
-static const char *command_of(const struct printer *p, const struct trial_result *result)
+static const char *command_of(const struct printer *p, const struct injection_result *result)
 {
-    return trial_command(p->all->arena, &p->survey->testbed, &result->trial, p->all->path);
+    return injection_command(p->all->arena, &p->survey->testbed, &result->injection, p->all->path);
 }
 
 static struct assumptions assumptions_of(const struct survey *surveys, unsigned count,
@@ -114,11 +114,11 @@ static void print_command(const struct printer *p, size_t number, const char *co
 }
 
 /* The faults that only prepare the failure cause outages of their own. */
-static struct phrase remark_on(const struct trial *trial)
+static struct phrase remark_on(const struct injection *injection)
 {
-    if (*trial->setup == '\0' && !case_has_preparation(trial->failure))
+    if (*injection->setup == '\0' && !case_has_preparation(injection->failure))
         return (struct phrase){""};
-    return phrase_format("  # the failure begins at %s", phrase_instant(trial->at).text);
+    return phrase_format("  # the failure begins at %s", phrase_instant(injection->at).text);
 }
 
 static void print_commands(const struct printer *p)
@@ -129,7 +129,7 @@ static void print_commands(const struct printer *p)
         if (!case_begins_line(p->survey, i, &line))
             continue;
         const char *worst = command_of(p, &line.worst), *losing = command_of(p, &line.losing);
-        print_command(p, ++number, worst, remark_on(&line.worst.trial).text);
+        print_command(p, ++number, worst, remark_on(&line.worst.injection).text);
         if (strcmp(worst, losing) != 0)
             print_command(p, number, losing, "  # lost writes");
     }
@@ -291,18 +291,18 @@ static void json_failures(const struct printer *p, struct json *j)
         json_text(j, "target", builder_close(&b));
         json_text(j, "outcome", outcome_keys[outcome_kind(o)]);
         json_text(j, "harm", problem < PROBLEM_COUNT ? problem_kind_keys[problem] : NULL);
-        json_real(j, "outage_max", outcome_kind(o) != OUTCOME_DOWN, trial_outage(&o->worst));
+        json_real(j, "outage_max", outcome_kind(o) != OUTCOME_DOWN, injection_outage(&o->worst));
         json_bool(j, "lost_writes", loses);
         json_real(j, "lost_writes_max", !isinf(outcome_lost_writes(o)), outcome_lost_writes(o));
         json_unsigned(j, "trials", o->problems.runs);
         json_text(j, "reason", wording_text(text, &v->testbed.source->wording, outcome_reason(o)));
         json_text(j, "leader", phrase_format("n%u", o->worst.leader + 1).text);
-        json_real(j, "at", true, (double) o->worst.trial.at / 1e9);
+        json_real(j, "at", true, (double) o->worst.injection.at / 1e9);
         json_bool(j, "passed", !o->breaks_requirement);
         const struct finding *finding = survey_finding(v, i);
         json_begin(j, "cures", '[');
         if (finding != NULL && finding->fix != NULL)
-            candidate_write_fix(j, &v->adviser->table, finding->fix, finding->column);
+            candidate_write_fix(j, &v->adviser->search, finding->fix, finding->trial);
         json_end(j, ']');
         json_text(j, "command", command_of(p, &o->worst));
         json_text(j, "lost_writes_command", loses ? command_of(p, &o->losing) : NULL);

@@ -26,11 +26,12 @@ struct work {
 /* ---- One trial ------------------------------------------------------------------------------- */
 
 /* What a setup does must not count against the failure. */
-static void add_trial(const struct work *w, struct outcome *outcome, struct trial_result result)
+static void add_trial(const struct work *w, struct outcome *outcome, struct injection_result result)
 {
     const struct start *start = &w->survey->starts.of[result.leader];
-    for (unsigned i = 0; i < start->count && *result.trial.setup != '\0'; i++)
-        if (start->seeds[i].seed == result.trial.seed && start->seeds[i].setup_breaks_requirement)
+    for (unsigned i = 0; i < start->count && *result.injection.setup != '\0'; i++)
+        if (start->seeds[i].seed == result.injection.seed
+            && start->seeds[i].setup_breaks_requirement)
             result.breaks_requirement = false;
     outcome_add_trial(outcome, &result);
 }
@@ -38,13 +39,13 @@ static void add_trial(const struct work *w, struct outcome *outcome, struct tria
 /* Once a case is known to stay down, waiting would tell nothing new. The trial only looks for the
  * other problems, which appear early. If it ends without a recovery, it counts in `down`, but it is
  * too short to become the worst trial. */
-static bool try_briefly(const struct work *w, struct trial trial, struct problem *down,
-                        struct trial_result *result)
+static bool try_briefly(const struct work *w, struct injection injection, struct problem *down,
+                        struct injection_result *result)
 {
     struct run_record record;
-    trial.window = trial_window(w->testbed);
-    const bool good = trial_simulate(w->testbed, &trial, &record, w->failure)
-                      && trial_observe(&trial, &record, w->required, result, w->failure);
+    injection.window = injection_window(w->testbed);
+    const bool good = injection_simulate(w->testbed, &injection, &record, w->failure)
+                      && injection_observe(&injection, &record, w->required, result, w->failure);
     run_record_free(&record);
     if (good && result->problems.of[PROBLEM_OUTAGE].unfinished > 0) {
         down->runs++;
@@ -56,30 +57,34 @@ static bool try_briefly(const struct work *w, struct trial trial, struct problem
     return good;
 }
 
-static bool try_patiently(const struct work *w, struct trial trial, struct trial_result *result)
+static bool try_patiently(const struct work *w, struct injection injection,
+                          struct injection_result *result)
 {
     const struct testbed *testbed = w->testbed;
     for (unsigned windows = 1;; windows *= WINDOW_GROWTH) {
-        if (!trial_wait(testbed, &trial, trial_calm(testbed), w->required, result, w->failure))
+        if (!injection_wait(testbed, &injection, injection_calm(testbed), w->required, result,
+                            w->failure))
             return false;
         if (!replacement_is_unfinished(result) || outcome_kind_of(&result->problems) == OUTCOME_DOWN
             || windows >= REPLACEMENT_WINDOWS)
             return true;
-        trial.window = sim_times(trial.window, WINDOW_GROWTH);
+        injection.window = sim_times(injection.window, WINDOW_GROWTH);
     }
 }
 
 /* Aim: a leader that stays has survived only after TCP has given up on its connections. */
-static bool wait_for_tcp(const struct work *w, struct trial trial, struct trial_result *result)
+static bool wait_for_tcp(const struct work *w, struct injection injection,
+                         struct injection_result *result)
 {
-    const sim_ns silence = trial_silence(w->testbed->source);
+    const sim_ns silence = injection_silence(w->testbed->source);
     const bool keeps_leader = !problems_have(&result->problems, PROBLEM_LEADER_CHANGES)
                               && !problems_have(&result->problems, PROBLEM_STAYS_DOWN);
-    if (!keeps_leader || silence <= trial_calm(w->testbed))
+    if (!keeps_leader || silence <= injection_calm(w->testbed))
         return true;
-    struct trial_result later;
-    trial.window = silence;
-    if (!trial_wait(w->testbed, &trial, trial_calm(w->testbed), w->required, &later, w->failure))
+    struct injection_result later;
+    injection.window = silence;
+    if (!injection_wait(w->testbed, &injection, injection_calm(w->testbed), w->required, &later,
+                        w->failure))
         return false;
     if (outcome_kind_of(&later.problems) > outcome_kind_of(&result->problems))
         *result = later;
@@ -87,19 +92,19 @@ static bool wait_for_tcp(const struct work *w, struct trial trial, struct trial_
 }
 
 /* A planned step, such as a stop for maintenance, gets time to take effect. */
-static struct trial plan_trial(const struct testbed *testbed, const struct failure_case *c,
-                               const struct start *start, unsigned number)
+static struct injection plan_trial(const struct testbed *testbed, const struct failure_case *c,
+                                   const struct start *start, unsigned number)
 {
-    struct trial trial = start_trial(testbed, start, number);
-    sim_ns preparation = case_has_preparation(c) ? trial_window(testbed) : 0;
+    struct injection injection = start_trial(testbed, start, number);
+    sim_ns preparation = case_has_preparation(c) ? injection_window(testbed) : 0;
     if (c->kind == CASE_REPLACEMENT) {
         if (preparation < PREPARATION_MIN)
             preparation = PREPARATION_MIN;
-        trial.window = preparation;
+        injection.window = preparation;
     }
-    trial.failure = c;
-    trial.at += preparation;
-    return trial;
+    injection.failure = c;
+    injection.at += preparation;
+    return injection;
 }
 
 /* ---- One case -------------------------------------------------------------------------------- */
@@ -132,13 +137,14 @@ static bool try_with_leader(const struct work *w, const struct failure_case *c,
     const unsigned first = first_seed(testbed->source, start, c->first);
     struct problems seen = {0};
     for (unsigned i = 0; i < trials_for(testbed, c, outcome_kind_of(&seen)); i++) {
-        const struct trial trial = plan_trial(testbed, c, start, (first + i) % START_TRIALS);
+        const struct injection injection
+            = plan_trial(testbed, c, start, (first + i) % START_TRIALS);
         struct problem *down = &outcome->problems.of[PROBLEM_STAYS_DOWN];
-        struct trial_result result;
-        if (down->runs > 0 ? !try_briefly(w, trial, down, &result)
-                           : !try_patiently(w, trial, &result))
+        struct injection_result result;
+        if (down->runs > 0 ? !try_briefly(w, injection, down, &result)
+                           : !try_patiently(w, injection, &result))
             return false;
-        if (i == 0 && down->runs == 0 && !wait_for_tcp(w, trial, &result))
+        if (i == 0 && down->runs == 0 && !wait_for_tcp(w, injection, &result))
             return false;
         result.leader = (node_id) (start - w->survey->starts.of);
         add_trial(w, outcome, result);
@@ -168,8 +174,8 @@ static bool add_crashes(const struct work *w, const struct failure_case *c, node
     const size_t count = is_crash_of(w->survey, c, leader) ? w->crashes->count : 0;
     bool found = false;
     for (size_t i = 0; i < count; i++) {
-        struct trial_result result = w->crashes->results[i];
-        result.trial.failure = c;
+        struct injection_result result = w->crashes->results[i];
+        result.injection.failure = c;
         if (result.leader == leader)
             add_trial(w, outcome, result);
         found |= result.leader == leader;
@@ -182,7 +188,7 @@ static bool find_quorum_loss(const struct work *w, struct outcome *outcome)
     struct run_record record;
     struct quorum_loss s;
     const bool good
-        = trial_simulate(w->testbed, &outcome->worst.trial, &record, w->failure)
+        = injection_simulate(w->testbed, &outcome->worst.injection, &record, w->failure)
           && budget_charge(w->testbed->budget, &record, w->failure) /* the search repeats the run */
           && quorum_loss_find(&record, record.result.ended_at, &s, w->failure);
     if (good && s.nodes != NULL) {
@@ -222,12 +228,12 @@ static const bool *list_cases(struct survey *v, const struct crash_sample *crash
     bool *leaders = arena_array(arena, s->nodes, sizeof *leaders);
     for (node_id id = 0; id < s->nodes; id++)
         leaders[id] = v->starts.of[id].count > 0;
-    const struct trial_result *worst = NULL;
+    const struct injection_result *worst = NULL;
     for (size_t i = 0; i < crashes->count; i++) {
-        const struct trial_result *r = &crashes->results[i];
+        const struct injection_result *r = &crashes->results[i];
         if (worst == NULL || problems_worst(&r->problems) < problems_worst(&worst->problems)
             || (problems_worst(&r->problems) == problems_worst(&worst->problems)
-                && trial_outage(r) > trial_outage(worst)))
+                && injection_outage(r) > injection_outage(worst)))
             worst = r;
     }
     if (worst != NULL)
@@ -254,7 +260,7 @@ static void keep_worst_of_each_class(struct survey *v, struct arena *arena)
             v->outcomes[kept++] = v->outcomes[i];
         else
             outcome_add(&v->outcomes[to], &v->outcomes[i]);
-        classes[to] = *v->outcomes[to].worst.trial.failure;
+        classes[to] = *v->outcomes[to].worst.injection.failure;
     }
     v->cases = classes;
     v->case_count = kept;
@@ -286,14 +292,15 @@ static void share_among_symmetric(struct survey *v, const bool *leaders)
 static bool find_stopped_writes(struct survey *v, enum stall_type kind, struct failure *failure)
 {
     const struct testbed *testbed = &v->testbed;
-    const sim_ns at = starts_settled(testbed), length = trial_window(testbed);
+    const sim_ns at = starts_settled(testbed), length = injection_window(testbed);
     char fault[SETUP_TEXT_MAX];
     struct run_record record;
     (void) snprintf(fault, sizeof fault, "{at: %s, for: %s, %s: %s}", exact_time(at).text,
                     exact_time(length).text, fault_kinds[testbed->stalls[kind]->kind]->name,
                     kind == STALL_STORE ? "store" : "leader");
-    const struct trial trial = {NULL, fault, 1, at, at, .window = length + trial_calm(testbed)};
-    const bool good = trial_simulate(testbed, &trial, &record, failure);
+    const struct injection injection
+        = {NULL, fault, 1, at, at, .window = length + injection_calm(testbed)};
+    const bool good = injection_simulate(testbed, &injection, &record, failure);
     if (good) {
         const struct problems problems = problems_of(&record, at);
         /* A leader without a quorum or a store counts as downtime, even if it keeps writing. */
@@ -320,7 +327,7 @@ static bool try_stalls(struct survey *v, struct failure *failure)
 
 static bool try_crashes(struct survey *v, struct crash_sample *crashes, struct failure *failure)
 {
-    const struct table_request *request = &v->adviser->request.table;
+    const struct search_request *request = &v->adviser->request.search;
     return testbed_open(&v->testbed, request->scenario, request->jobs, &v->adviser->budget, failure)
            && starts_find(&v->starts, &v->testbed, START_SEEDS, crashes->required, failure)
            && crash_measure_sample(&v->testbed, crashes, &v->crash, failure);
@@ -332,7 +339,7 @@ static bool try_cases(struct survey *v, const struct crash_sample *crashes, stru
     const bool *leaders = list_cases(v, crashes, v->arena);
     struct work work = {v, .required = crashes->required, .crashes = crashes};
     struct testbed_tasks tasks
-        = {try_case, &work, v->case_count, a->request.table.progress, .noun = "failure"};
+        = {try_case, &work, v->case_count, a->request.search.progress, .noun = "failure"};
     if (!budget_optional(&a->budget, PART_FAILURES, testbed_run_tasks(&v->testbed, &tasks, failure),
                          failure))
         return false;
@@ -354,7 +361,7 @@ static bool try_cases(struct survey *v, const struct crash_sample *crashes, stru
  * faults, says nothing about the loss of a region. The adviser judges it with these faults. */
 static bool is_for_every_failure(const struct adviser_request *request, const struct symptom *s)
 {
-    const struct scenario *scenario = request->table.scenario;
+    const struct scenario *scenario = request->search.scenario;
     if (s->goal->kind != USER_EXPECTS)
         return s->goal->kind == USER_REQUIRES;
     if (request->is_imported || s->goal->needs_problem || s->goal->expression == NULL)
@@ -367,7 +374,8 @@ static bool is_for_every_failure(const struct adviser_request *request, const st
 static struct requirements requirements_of(const struct adviser_request *request,
                                            struct arena *arena)
 {
-    const struct symptoms list = symptoms_of(request->table.scenario, &request->table.goals, arena);
+    const struct symptoms list
+        = symptoms_of(request->search.scenario, &request->search.goals, arena);
     const char **texts = arena_array(arena, list.count, sizeof *texts);
     struct requirements required
         = {arena_array(arena, list.count, sizeof(struct expression *)), .texts = texts};
@@ -385,10 +393,10 @@ void survey_open(struct survey *survey, const char *name, const struct adviser_r
 {
     *survey = (struct survey){name, arena_take(arena, sizeof *survey->adviser), arena,
                               requirements_of(request, arena),
-                              .testbed.source = request->table.scenario};
+                              .testbed.source = request->search.scenario};
     struct adviser_request surveyed = *request;
-    surveyed.table.goals = requirements_as_goals(&survey->required);
-    surveyed.table.goals.is_surveyed = true;
+    surveyed.search.goals = requirements_as_goals(&survey->required);
+    surveyed.search.goals.is_surveyed = true;
     adviser_open(survey->adviser, &surveyed);
 }
 

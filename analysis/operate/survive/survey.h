@@ -39,13 +39,13 @@ bool survey_retry_line(const struct survey *survey, size_t index, const struct t
                        struct problems *problems, struct failure *failure);
 void survey_close(struct survey *survey);
 
-/* columns.c: gives each line that is fatal or loses writes a column in the table, after
+/* trials.c: gives each line that is fatal or loses writes a trial in the search, after
  * adviser_choose(). It adds a late one, unless a standard failure has shown the same. */
-void survey_add_columns(struct survey *survey);
+void survey_add_trials(struct survey *survey);
 /* After adviser_add_adjustments(): tries the fix and the options in the survived failures that no
- * standard failure has covered. Their lines get columns, too. */
+ * standard failure has covered. Their lines get trials, too. */
 bool survey_retry_survived(struct survey *survey, struct failure *failure);
-/* The table's finding about the line of this case; or NULL. */
+/* The search's finding about the line of this case; or NULL. */
 const struct finding *survey_finding(const struct survey *survey, size_t index);
 
 /* All cases of this kind together; it has no runs if the cluster has no such case. */

@@ -38,7 +38,7 @@ static void put_values(struct json *j, const struct adviser *a, const struct can
     put_value(j, f, "crash_outage_p50", f->crash.median);
     put_value(j, f, "crash_outage_p99", f->crash.bound);
     json_unsigned(j, "crashes", f->is_measured ? f->crash.problems.runs : 0);
-    rate_put(j, rate, f->candidate == a->table.present ? a->example : NULL);
+    rate_put(j, rate, f->candidate == a->search.present ? a->example : NULL);
     if (rate->recorded_days > 0)
         json_bool(j, "rides_out_recording", !rate_has_hits(rate));
     put_value(j, f, "lost_time_per_year", values_lost_time(f));
@@ -58,8 +58,8 @@ static void put_values(struct json *j, const struct adviser *a, const struct can
 
 static void put_candidate(struct json *j, struct tune *t, const struct candidate_values *f)
 {
-    struct advice_table *table = &t->adviser.table;
-    const struct tune_space *space = &table->bench.ranges.space;
+    struct advice_search *search = &t->adviser.search;
+    const struct tune_space *space = &search->bench.ranges.space;
     const struct fix_changes *changes = &f->candidate->changes;
     json_begin(j, NULL, '{');
     json_begin(j, "settings", '[');
@@ -72,17 +72,17 @@ static void put_candidate(struct json *j, struct tune *t, const struct candidate
         if (tune_setting_of(space, changes->list[i].key) == NULL)
             override_write_json(j, changes->list[i]);
     json_end(j, ']');
-    json_bool(j, "now", f->candidate == table->present);
+    json_bool(j, "now", f->candidate == search->present);
     json_bool(j, "recommended", f->candidate == t->best);
     const bool is_calm = !f->is_measured || (f->elects && f->year.deposed == 0);
     json_bool(j, "allowed",
-              is_calm && !candidate_fails_rate(table, f->candidate) && rule_measures_goals(table)
+              is_calm && !candidate_fails_rate(search, f->candidate) && rule_measures_goals(search)
                   && !adviser_rules_out(&t->adviser, f->candidate));
-    json_text(j, "ignored_advice", vendor_advice_of(f->scenario, "if", &table->arena, NULL));
+    json_text(j, "ignored_advice", vendor_advice_of(f->scenario, "if", &search->arena, NULL));
     const bool is_passed_over = adviser_passes_over(&t->adviser, f);
     json_text(j, "rejected",
-              is_passed_over ? loss_keys[rule_rival(table, f->candidate).loss] : NULL);
-    const double preferred = candidate_preferred(table, f->candidate);
+              is_passed_over ? loss_keys[rule_rival(search, f->candidate).loss] : NULL);
+    const double preferred = candidate_preferred(search, f->candidate);
     json_real(j, "preferred", isfinite(preferred), preferred);
     put_values(j, &t->adviser, f, t->has_failures);
     json_end(j, '}');
@@ -116,18 +116,19 @@ static struct objective_verdict objective_of(const struct objective_verdict *of_
 
 static void put_goals(struct json *j, struct adviser *a, const struct candidate *candidate)
 {
-    struct advice_table *t = &a->table;
+    struct advice_search *search = &a->search;
     const struct checks *checks = adviser_test_of(a, candidate).checks;
-    const struct user_goals *goals = &t->bench.symptoms.goals;
+    const struct user_goals *goals = &search->bench.symptoms.goals;
     struct objective_verdicts objectives
-        = {arena_array(&t->arena, goals->objectives.count + 1, sizeof *objectives.all), .count = 0};
+        = {arena_array(&search->arena, goals->objectives.count + 1, sizeof *objectives.all),
+           .count = 0};
     json_begin(j, "requirements", '[');
     for (unsigned i = 0; i < goals->count; i++) {
         const struct user_goal *goal = &goals->all[i];
-        unsigned column;
-        const struct goal_result result = rule_goal_result(t, candidate, i, &column);
+        unsigned trial;
+        const struct goal_result result = rule_goal_result(search, candidate, i, &trial);
         const struct objective_verdicts *judged
-            = &candidate_cell(candidate, column)->goals.verdicts;
+            = &candidate_result(candidate, trial)->goals.verdicts;
         if (goal->kind == USER_REQUIRES)
             put_requirement(j, goal, result);
         if (goal->kind == USER_OBJECTIVE && goal->index < judged->count)
@@ -135,9 +136,9 @@ static void put_goals(struct json *j, struct adviser *a, const struct candidate 
     }
     json_end(j, ']');
     objectives_put(j, &objectives);
-    candidate_write_goals(j, t, candidate, checks);
+    candidate_write_goals(j, search, candidate, checks);
     json_begin(j, "set", '[');
-    changes_write_set(j, t, &candidate->changes);
+    changes_write_set(j, search, &candidate->changes);
     json_end(j, ']');
 }
 
@@ -157,14 +158,15 @@ static void put_problems(struct json *j, const struct problems *written,
 }
 
 /* Each addition has the changes before it, too, because they were verified together. */
-static void put_fixes(struct json *j, struct advice_table *t)
+static void put_fixes(struct json *j, struct advice_search *search)
 {
     json_begin(j, "cures", '[');
-    if (t->choice != t->present)
-        candidate_write_fix(j, t, t->choice, COLUMN_WRITTEN);
-    for (const struct addition *one = t->additions; one < t->additions + t->addition_count; one++)
+    if (search->choice != search->present)
+        candidate_write_fix(j, search, search->choice, TRIAL_WRITTEN);
+    for (const struct addition *one = search->additions;
+         one < search->additions + search->addition_count; one++)
         if (!one->is_optional)
-            candidate_write_fix(j, t, one->candidate, COLUMN_WRITTEN);
+            candidate_write_fix(j, search, one->candidate, TRIAL_WRITTEN);
     json_end(j, ']');
 }
 
@@ -196,16 +198,16 @@ void tune_print_json(struct tune *t, FILE *out)
 {
     struct json j = {.out = out};
     struct adviser *a = &t->adviser;
-    struct advice_table *table = &a->table;
+    struct advice_search *search = &a->search;
     json_begin(&j, NULL, '{');
     json_text(&j, "answer", t->answer);
     json_text(&j, "notes", t->notes);
-    put_change(&j, &t->rollout, &table->arena);
+    put_change(&j, &t->rollout, &search->arena);
     json_bool(&j, "found", t->best != NULL && !adviser_rules_out(a, t->best));
     advice_put_verdict(&j, &t->verdict);
     json_bool(&j, "kills_leaders", t->kills.count > 0);
-    json_unsigned(&j, "runs", table->bench.runs + a->runs);
-    json_text(&j, "ruling", advice_verdict_keys[table->verdict]);
+    json_unsigned(&j, "runs", search->bench.runs + a->runs);
+    json_text(&j, "ruling", advice_verdict_keys[search->verdict]);
     misconfigurations_json(&j, &scenario_provenance(a->scenario)->observed.mistakes);
     json_begin(&j, "findings", '[');
     adviser_write_findings(&j, a, NULL);
@@ -213,11 +215,11 @@ void tune_print_json(struct tune *t, FILE *out)
     json_begin(&j, "untried", '[');
     adviser_write_untried(&j, a, NULL);
     json_end(&j, ']');
-    put_goals(&j, a, t->best != NULL ? t->best : table->present);
-    put_fixes(&j, table);
+    put_goals(&j, a, t->best != NULL ? t->best : search->present);
+    put_fixes(&j, search);
     json_begin(&j, "faster", '[');
     if (a->option != NULL)
-        changes_write_set(&j, table, &a->option->changes);
+        changes_write_set(&j, search, &a->option->changes);
     json_end(&j, ']');
     tune_write_other_faults_json(&j, t);
     put_problems(&j, t->problems, &a->shown[0]);

@@ -29,85 +29,86 @@ static const struct observed *logs_of(const struct tune *t)
 }
 
 /* The incident of the logs is a leader change, so each one counts, even a necessary one. */
-static bool run_fault(const struct cell_job *job, const struct column *column)
+static bool run_fault(const struct result_job *job, const struct trial *trial)
 {
-    const sim_ns *length = column->context;
-    struct trial trial
-        = {.fault = {column->target, .lasting = {*length, *length}}, .load = LOAD_OWN};
-    if (!column_plan_trial(job, NULL, &trial) || !cell_run_trial(job, &trial, (struct counting){0}))
+    const sim_ns *length = trial->context;
+    struct injection injection
+        = {.fault = {trial->target, .lasting = {*length, *length}}, .load = LOAD_OWN};
+    if (!trial_plan_injection(job, NULL, &injection)
+        || !result_run_injection(job, &injection, (struct counting){0}))
         return false;
-    const struct problems *all = &job->cell->problems;
+    const struct problems *all = &job->result->problems;
     const struct problem *changes = &all->of[PROBLEM_LEADER_CHANGES];
     if (all->runs > 0)
-        job->cell->counts[SYMPTOM_CHANGES]
+        job->result->counts[SYMPTOM_CHANGES]
             = (struct count){all->runs, changes->runs, changes->runs,
                              .amount = (double) changes->count / (double) all->runs};
     return true;
 }
 
-static bool shows_incident(const struct advice_table *table, unsigned column)
+static bool shows_incident(const struct advice_search *search, unsigned trial)
 {
-    return rule_count(table, table->present, column, SYMPTOM_CHANGES).amount >= INCIDENT_CHANGES
-           || rule_count(table, table->present, column, SYMPTOM_SPLIT_BRAIN).failing > 0;
+    return rule_count(search, search->present, trial, SYMPTOM_CHANGES).amount >= INCIDENT_CHANGES
+           || rule_count(search, search->present, trial, SYMPTOM_SPLIT_BRAIN).failing > 0;
 }
 
-/* These faults are only guesses, so the table does not list what they cause among its findings. */
-static enum fix_effect effect_of(const struct advice_table *table, unsigned column)
+/* These faults are only guesses, so the search does not list what they cause among its findings. */
+static enum fix_effect effect_of(const struct advice_search *search, unsigned trial)
 {
-    const struct candidate_judgement judged = rule_judge(table, table->choice);
+    const struct candidate_judgement judged = rule_judge(search, search->choice);
     for (unsigned symptom = 0; symptom <= SYMPTOM_STAYS_DOWN; symptom++)
-        if ((judged.new_in[symptom] & COLUMN_BIT(column)) != 0)
+        if ((judged.new_in[symptom] & TRIAL_BIT(trial)) != 0)
             return EFFECT_HARMS;
-    const struct finding changes = {column, .symptom = SYMPTOM_CHANGES};
-    const struct finding split_brain = {column, .symptom = SYMPTOM_SPLIT_BRAIN};
-    const unsigned first = rule_grade(table, table->choice, &changes, true);
-    const unsigned second = rule_grade(table, table->choice, &split_brain, true);
+    const struct finding changes = {trial, .symptom = SYMPTOM_CHANGES};
+    const struct finding split_brain = {trial, .symptom = SYMPTOM_SPLIT_BRAIN};
+    const unsigned first = rule_grade(search, search->choice, &changes, true);
+    const unsigned second = rule_grade(search, search->choice, &split_brain, true);
     if (first == GRADE_REMAINS || second == GRADE_REMAINS)
         return EFFECT_NO_HELP;
     return first == GRADE_GONE && second == GRADE_GONE ? EFFECT_HELPS : EFFECT_MITIGATES;
 }
 
-/* Lengthens the column's fault until the present settings have the incident. */
-static bool find_length(struct advice_table *table, unsigned column, sim_ns *length,
+/* Lengthens the trial's fault until the present settings have the incident. */
+static bool find_length(struct advice_search *search, unsigned trial, sim_ns *length,
                         struct failure *failure)
 {
     for (unsigned attempt = 1;; attempt++) {
-        if (!table_fill(table, table->present, column, DEPTH_SAMPLE, failure))
+        if (!search_fill(search, search->present, trial, DEPTH_SAMPLE, failure))
             return false;
-        if (shows_incident(table, column) || attempt == LENGTHS)
+        if (shows_incident(search, trial) || attempt == LENGTHS)
             return true;
-        cell_close(table->present->cells[column][0]);
-        table->present->cells[column][0] = NULL;
+        result_close(search->present->results[trial][0]);
+        search->present->results[trial][0] = NULL;
         *length += *length / 2;
     }
 }
 
 static bool try_fault(struct tune *t, enum possible_fault fault, struct failure *failure)
 {
-    struct advice_table *table = &t->adviser.table;
+    struct advice_search *search = &t->adviser.search;
     sim_ns *length = &t->other_faults.lengths[fault];
-    const unsigned column = table_add_column(
-        table,
-        &(struct column){table_worded(table, possible_faults[fault].words), ROLE_REMARK, PART_FIXES,
-                         run_fault, length, fault_texts[fault], .is_late = true});
-    if (column == COLUMNS_MAX || budget_is_spent(&t->adviser.budget)) {
+    const unsigned trial = search_add_trial(
+        search,
+        &(struct trial){system_worded(search, possible_faults[fault].words), ROLE_REMARK,
+                        PART_FIXES, run_fault, length, fault_texts[fault], .is_late = true});
+    if (trial == TRIALS_MAX || budget_is_spent(&t->adviser.budget)) {
         t->other_faults.with[EFFECT_UNTRIED] |= 1u << fault;
         return true;
     }
-    *length = logs_of(t)->silence > 0 ? logs_of(t)->silence : 2 * table->present->pace.timeout;
-    if (!find_length(table, column, length, failure))
+    *length = logs_of(t)->silence > 0 ? logs_of(t)->silence : 2 * search->present->pace.timeout;
+    if (!find_length(search, trial, length, failure))
         return false;
-    const bool is_known = shows_incident(table, column);
-    if (is_known && !table_fill(table, table->choice, column, DEPTH_SAMPLE, failure))
+    const bool is_known = shows_incident(search, trial);
+    if (is_known && !search_fill(search, search->choice, trial, DEPTH_SAMPLE, failure))
         return false;
-    t->other_faults.with[is_known ? effect_of(table, column) : EFFECT_UNKNOWN] |= 1u << fault;
+    t->other_faults.with[is_known ? effect_of(search, trial) : EFFECT_UNKNOWN] |= 1u << fault;
     return true;
 }
 
 static void add_condition(struct tune *t, unsigned others)
 {
     struct builder b;
-    FILE *out = builder_open(&b, &t->adviser.table.arena);
+    FILE *out = builder_open(&b, &t->adviser.search.arena);
     fputs("this holds only if the fault was ", out);
     possible_faults_write(out, logs_of(t)->assumed_faults, " or ");
     fputs("; the answer can differ for ", out);
@@ -119,7 +120,7 @@ static void add_condition(struct tune *t, unsigned others)
 static void add_effects(struct tune *t)
 {
     struct builder b;
-    FILE *out = builder_open(&b, &t->adviser.table.arena);
+    FILE *out = builder_open(&b, &t->adviser.search.arena);
     fputs("the change was tried with each fault that fits the logs", out);
     for (unsigned e = 0; e < EFFECT_COUNT; e++) {
         if (t->other_faults.with[e] == 0)
@@ -133,13 +134,13 @@ static void add_effects(struct tune *t)
 
 bool tune_try_other_faults(struct tune *t, struct failure *failure)
 {
-    const struct advice_table *table = &t->adviser.table;
+    const struct advice_search *search = &t->adviser.search;
     const struct observed *logs = logs_of(t);
     const unsigned others = logs->possible_faults & ~logs->assumed_faults;
     if (others == 0 || !has_guessed_fault(t->adviser.scenario)
-        || table->fidelity > FIDELITY_OTHER_COUNTS)
+        || search->fidelity > FIDELITY_OTHER_COUNTS)
         return true;
-    if (table->choice == table->present) {
+    if (search->choice == search->present) {
         add_condition(t, others);
         return true;
     }

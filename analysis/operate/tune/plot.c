@@ -8,12 +8,12 @@
 /* The candidates with finite values, from left to right. */
 static unsigned find_points(struct tune *t, struct scatter_point points[SHOWN_CANDIDATES_MAX])
 {
-    struct advice_table *table = &t->adviser.table;
+    struct advice_search *search = &t->adviser.search;
     unsigned count = 0;
     for (const struct candidate_values *f = t->adviser.shown;
          f < t->adviser.shown + t->adviser.shown_count; f++) {
         const double x = tolerance_shortest(&f->tolerance), y = f->crash.median;
-        const bool is_chosen = f->candidate == t->best && f->candidate != table->present;
+        const bool is_chosen = f->candidate == t->best && f->candidate != search->present;
         if (!f->is_measured || isinf(x) || isinf(y))
             continue;
         unsigned at = count++;
@@ -21,9 +21,9 @@ static unsigned find_points(struct tune *t, struct scatter_point points[SHOWN_CA
             points[at] = points[at - 1];
         points[at] = (struct scatter_point){{x, x, x},
                                             {y, y, y},
-                                            arena_format(&table->arena, "%s%s",
+                                            arena_format(&search->arena, "%s%s",
                                                          is_chosen ? "recommended: " : "",
-                                                         candidate_name(table, f->candidate)),
+                                                         candidate_name(search, f->candidate)),
                                             .is_chosen = is_chosen};
     }
     return count;

@@ -28,7 +28,7 @@ struct other_faults {
     sim_ns lengths[POSSIBLE_FAULT_COUNT]; /* in the runs */
 };
 
-/* It must not move. The table's arena owns all texts. */
+/* It must not move. The search's arena owns all texts. */
 struct tune {
     struct adviser adviser;
     /* The settings to apply: the choice, or the present ones. NULL: no candidate meets the

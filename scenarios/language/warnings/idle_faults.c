@@ -1,5 +1,5 @@
-/* Warnings about faults that can do nothing, whatever happens in a run. What depends on the run, such
- * as a crash of the leader before the first election, is for sim/faults/schedule/misses.c. */
+/* Warnings about faults that can do nothing, whatever happens in a run. What depends on the run,
+ * such as a crash of the leader before the first election, is for sim/faults/schedule/misses.c. */
 #include "scenarios/language/read/objectives.h"
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/warnings/look.h"

@@ -1,5 +1,5 @@
-/* Warnings about expectations that test nothing. Such an expectation fails only after the runs, so a
- * forgotten workload looks like success. */
+/* Warnings about expectations that test nothing. Such an expectation fails only after the runs, so
+ * a forgotten workload looks like success. */
 #include "scenarios/language/warnings/unmeasured.h"
 
 #include <string.h>

@@ -1,5 +1,5 @@
-/* Warnings about a scenario. The table at the end lists the kinds of warning: each kind has a sentence
- * and a function that checks the scenario. */
+/* Warnings about a scenario. The table at the end lists the kinds of warning: each kind has a
+ * sentence and a function that checks the scenario. */
 #include <string.h>
 
 #include "algorithms/techniques.h"

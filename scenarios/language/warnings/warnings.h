@@ -1,5 +1,5 @@
-/* Warnings about settings that are valid but probably do not do what the user expects: times that do
- * not fit together, and settings without an effect. A scenario with such settings still runs. */
+/* Warnings about settings that are valid but probably do not do what the user expects: times that
+ * do not fit together, and settings without an effect. A scenario with such settings still runs. */
 #ifndef CONCLAVE_LANGUAGE_WARNINGS_H
 #define CONCLAVE_LANGUAGE_WARNINGS_H
 
@@ -50,8 +50,8 @@ struct warning_entry; /* a warning or a note in a list */
 struct warning_list {
     struct warning_entry *items;
     size_t count;
-    /* Of the scenario that warning_list_add() adds next, to compare the advice of its system's makers
-     * with; or NULL. Borrowed. */
+    /* Of the scenario that warning_list_add() adds next, to compare the advice of its system's
+     * makers with; or NULL. Borrowed. */
     const struct short_runs *trial;
     unsigned skipped; /* bits of enum warning_topic: warning_list_add() omits these */
     bool sums_seeds;  /* the answer comes from several seeds, so a fixed time can bias it */

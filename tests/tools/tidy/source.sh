@@ -256,7 +256,7 @@ report "no folder of the layout" < <(
     unlisted_folders analysis/explain "${explain_layers[@]}"
     unlisted_folders analysis/operate "${operate_layers[@]}")
 # A second judge of changes would soon disagree with the first.
-report "all advice comes from the table and the rule of analysis/adviser" < <(
+report "all advice comes from the search and the rule of analysis/adviser" < <(
     for folder in analysis/explain/changes analysis/operate/advice/{fix,findings}; do
         [ ! -e "$folder" ] || printf '%s\n' "$folder"
     done)

@@ -1,4 +1,4 @@
-#include "analysis/adviser/testbed/trial.h"
+#include "analysis/adviser/testbed/injection.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -23,7 +23,7 @@ static sim_ns rounded(sim_ns timeout, sim_ns time)
     return (time + grain - 1) / grain * grain;
 }
 
-sim_ns trial_round(const struct testbed *testbed, sim_ns time)
+sim_ns injection_round(const struct testbed *testbed, sim_ns time)
 {
     return rounded(testbed->timeout, time);
 }
@@ -35,14 +35,14 @@ static sim_ns window_of(const struct scenario *s, sim_ns timeout)
                    sim_add(WINDOW_TIMEOUTS * timeout + work_warm_up(s), s->workload.timeout));
 }
 
-sim_ns trial_window(const struct testbed *testbed)
+sim_ns injection_window(const struct testbed *testbed)
 {
     return window_of(testbed->source, testbed->timeout);
 }
 
-sim_ns trial_interval(const struct testbed *testbed)
+sim_ns injection_interval(const struct testbed *testbed)
 {
-    return trial_round(testbed, testbed->interval);
+    return injection_round(testbed, testbed->interval);
 }
 
 static sim_ns at_least_a_period(const struct testbed *testbed, sim_ns time)
@@ -50,12 +50,12 @@ static sim_ns at_least_a_period(const struct testbed *testbed, sim_ns time)
     return testbed->source->services > 0 && time < SERVICE_PERIOD ? SERVICE_PERIOD : time;
 }
 
-sim_ns trial_calm(const struct testbed *testbed)
+sim_ns injection_calm(const struct testbed *testbed)
 {
-    return trial_round(testbed, at_least_a_period(testbed, CALM_TIMEOUTS * testbed->timeout));
+    return injection_round(testbed, at_least_a_period(testbed, CALM_TIMEOUTS * testbed->timeout));
 }
 
-sim_ns trial_silence(const struct scenario *s)
+sim_ns injection_silence(const struct scenario *s)
 {
     if (s->transport != TRANSPORT_TCP || !cluster_has_store(s))
         return 0;
@@ -64,39 +64,39 @@ sim_ns trial_silence(const struct scenario *s)
     return rounded(timeout, sim_add(sim_times(s->keep_alive, 2), timeout));
 }
 
-struct trial trial_plan(const struct testbed *testbed, const char *setup, sim_ns ready,
-                        uint64_t seed, unsigned repeat)
+struct injection injection_plan(const struct testbed *testbed, const char *setup, sim_ns ready,
+                                uint64_t seed, unsigned repeat)
 {
     /* No stream of the run has this seed, so the phase is independent of the run. */
     struct rng stream = rng_stream(~seed, RNG_LINK, repeat, 0);
     const uint64_t phase
         = rng_below(&stream, (uint64_t) at_least_a_period(testbed, testbed->timeout));
-    return (struct trial){.setup = setup,
-                          .seed = seed,
-                          .ready = ready,
-                          .at = trial_round(testbed, ready + (sim_ns) phase),
-                          .window = trial_round(testbed, 1)};
+    return (struct injection){.setup = setup,
+                              .seed = seed,
+                              .ready = ready,
+                              .at = injection_round(testbed, ready + (sim_ns) phase),
+                              .window = injection_round(testbed, 1)};
 }
 
-struct trial trial_of_leader(const struct testbed *testbed, sim_ns ready, const char *fault,
-                             sim_ns length, uint64_t seed)
+struct injection injection_of_leader(const struct testbed *testbed, sim_ns ready, const char *fault,
+                                     sim_ns length, uint64_t seed)
 {
-    struct trial trial = trial_plan(testbed, "", ready, seed, 0);
-    /* The fault begins a little after the trial starts to measure, because it also fails the writes
-     * that are in flight. */
-    const sim_ns delay = trial_round(testbed, testbed->timeout / 2);
-    const sim_ns at = trial.at + delay;
+    struct injection injection = injection_plan(testbed, "", ready, seed, 0);
+    /* The fault begins a little after the injection starts to measure, because it also fails the
+     * writes that are in flight. */
+    const sim_ns delay = injection_round(testbed, testbed->timeout / 2);
+    const sim_ns at = injection.at + delay;
     const sim_ns away = length > 0 ? length : case_restart_time(testbed->source);
-    trial.fault = (struct trial_fault){fault, {at, at}, {away, away}};
-    trial.window = trial_round(testbed, delay + length + testbed->timeout);
-    return trial;
+    injection.fault = (struct injection_fault){fault, {at, at}, {away, away}};
+    injection.window = injection_round(testbed, delay + length + testbed->timeout);
+    return injection;
 }
 
 /* ---- The scenario ---------------------------------------------------------------------------- */
 
 /* A window can end before the last fault: a replacement adds its new member later, and a cluster
  * can stay down from the planned step on. */
-static sim_ns end_of(const struct trial *t, const struct scenario *s, sim_ns timeout)
+static sim_ns end_of(const struct injection *t, const struct scenario *s, sim_ns timeout)
 {
     const sim_ns end = sim_add(t->at, t->window);
     const sim_ns last
@@ -112,7 +112,7 @@ static struct phrase range_text(struct sim_range range)
 }
 
 /* Returns what must precede the next entry. */
-static const char *write_fault(FILE *out, const char *separator, const struct trial_fault *f)
+static const char *write_fault(FILE *out, const char *separator, const struct injection_fault *f)
 {
     if (f->what == NULL)
         return separator;
@@ -123,7 +123,8 @@ static const char *write_fault(FILE *out, const char *separator, const struct tr
     return ", ";
 }
 
-static const char *faults_of(const struct trial *t, const struct scenario *s, struct arena *arena)
+static const char *faults_of(const struct injection *t, const struct scenario *s,
+                             struct arena *arena)
 {
     const char *setup = t->setup != NULL ? t->setup : "";
     struct builder b;
@@ -139,8 +140,8 @@ static const char *faults_of(const struct trial *t, const struct scenario *s, st
     return builder_close(&b);
 }
 
-struct fix_changes trial_changes(const struct trial *t, const struct scenario *s,
-                                 struct arena *arena)
+struct fix_changes injection_changes(const struct injection *t, const struct scenario *s,
+                                     struct arena *arena)
 {
     const sim_ns timeout = times_timeout(s);
     const char *duration = arena_format(arena, "%s", exact_time(end_of(t, s, timeout)).text);
@@ -158,21 +159,22 @@ struct fix_changes trial_changes(const struct trial *t, const struct scenario *s
     return c;
 }
 
-const char *trial_command(struct arena *arena, const struct testbed *testbed,
-                          const struct trial *trial, const char *path)
+const char *injection_command(struct arena *arena, const struct testbed *testbed,
+                              const struct injection *injection, const char *path)
 {
-    const struct fix_changes c = trial_changes(trial, testbed->source, arena);
+    const struct fix_changes c = injection_changes(injection, testbed->source, arena);
     struct builder b;
-    repeat_write(builder_open(&b, arena),
-                 &(struct repeat){testbed->source, path, .seed = &trial->seed, c.list, c.count});
+    repeat_write(
+        builder_open(&b, arena),
+        &(struct repeat){testbed->source, path, .seed = &injection->seed, c.list, c.count});
     return builder_close(&b);
 }
 
-struct scenario *trial_scenario(const struct testbed *testbed, const struct trial *trial,
-                                struct failure *failure)
+struct scenario *injection_scenario(const struct testbed *testbed,
+                                    const struct injection *injection, struct failure *failure)
 {
     struct arena arena = {0};
-    const struct fix_changes c = trial_changes(trial, testbed->source, &arena);
+    const struct fix_changes c = injection_changes(injection, testbed->source, &arena);
     struct diagnostics wrong = {0};
     struct scenario *s = scenario_changed(testbed->source, c.list, c.count, &wrong);
     if (s == NULL)
@@ -196,32 +198,32 @@ static bool check_end(const struct run_record *record, struct failure *failure)
 
 /* A failure also fails the writes in flight, so their outage begins earlier. If it happens during
  * the failover of a planned step, all of that outage counts, as in `run`. */
-static sim_ns problems_begin(const struct trial *trial, const struct run_record *record)
+static sim_ns problems_begin(const struct injection *injection, const struct run_record *record)
 {
     const struct scenario *s = record->scenario;
     const struct run_result *r = &record->result;
     const sim_ns way = sim_add(times_handover(s), s->workload.interval),
                  most = times_timeout(s) / 2;
-    if (trial->failure == NULL)
-        return trial->at;
-    sim_ns begin = trial->at;
+    if (injection->failure == NULL)
+        return injection->at;
+    sim_ns begin = injection->at;
     for (uint32_t i = 1; i < r->outage_count; i++)
         if (r->outages[i].begin < begin && r->outages[i].end > begin && !r->outages[i].open)
             begin = r->outages[i].begin;
     return begin - (way < most ? way : most);
 }
 
-bool trial_observe(const struct trial *trial, const struct run_record *record,
-                   const struct requirements *required, struct trial_result *result,
-                   struct failure *failure)
+bool injection_observe(const struct injection *injection, const struct run_record *record,
+                       const struct requirements *required, struct injection_result *result,
+                       struct failure *failure)
 {
     const struct run_result *r = &record->result;
     if (!check_end(record, failure))
         return false;
-    *result = (struct trial_result){
-        .trial = *trial,
-        .problems = problems_of(record, problems_begin(trial, record)),
-        .leader = leader_before(r, trial->at),
+    *result = (struct injection_result){
+        .injection = *injection,
+        .problems = problems_of(record, problems_begin(injection, record)),
+        .leader = leader_before(r, injection->at),
         .ends_with_leader = leader_before(r, r->ended_at) != NODE_NONE,
         .spare_votes = r->member_event_count > 0
                        && member_is_in(r->member_events[r->member_event_count - 1].set.voters,
@@ -230,16 +232,16 @@ bool trial_observe(const struct trial *trial, const struct run_record *record,
     return true;
 }
 
-/* A trial must have the leader that starts_find() has seen with its seed, so it also needs the
+/* An injection must have the leader that starts_find() has seen with its seed, so it also needs the
  * priorities that this seed shuffles. */
-static struct scenario *scenario_to_run(const struct testbed *testbed, const struct trial *trial,
-                                        struct failure *failure)
+static struct scenario *scenario_to_run(const struct testbed *testbed,
+                                        const struct injection *injection, struct failure *failure)
 {
-    struct scenario *s = trial_scenario(testbed, trial, failure);
+    struct scenario *s = injection_scenario(testbed, injection, failure);
     if (s == NULL || !scenario_draws(s))
         return s;
     struct diagnostics wrong = {0};
-    struct scenario *shuffled = scenario_of_seed(s, trial->seed, &wrong);
+    struct scenario *shuffled = scenario_of_seed(s, injection->seed, &wrong);
     if (shuffled == NULL)
         (void) run_failed(failure);
     diagnostics_clear(&wrong);
@@ -247,58 +249,59 @@ static struct scenario *scenario_to_run(const struct testbed *testbed, const str
     return shuffled;
 }
 
-/* `calm`: see trial_wait(); 0: the run ends with its window. */
-static bool run_trial(const struct testbed *testbed, const struct trial *trial, sim_ns calm,
+/* `calm`: see injection_wait(); 0: the run ends with its window. */
+static bool run_trial(const struct testbed *testbed, const struct injection *injection, sim_ns calm,
                       struct run_record *record, struct failure *failure)
 {
     *record = (struct run_record){0};
     if (!budget_spend(testbed->budget, PARSE_EVENTS, failure))
         return false;
-    struct scenario *s = scenario_to_run(testbed, trial, failure);
+    struct scenario *s = scenario_to_run(testbed, injection, failure);
     if (s == NULL)
         return false;
     const uint64_t memory = budget_memory_max(s);
     const struct worker_options options
         = {memory, .calm = calm > 0 ? &calm : NULL, .without_hash = true};
     struct worker *worker = worker_create_with(s, &options);
-    const bool ran = worker != NULL
-                     && worker_run(worker, trial->seed, budget_events_max(testbed->budget), record);
+    const bool ran
+        = worker != NULL
+          && worker_run(worker, injection->seed, budget_events_max(testbed->budget), record);
     worker_free(worker);
     record->drawn = s;
     return ran ? budget_charge(testbed->budget, record, failure) && check_end(record, failure)
                : run_failed(failure);
 }
 
-bool trial_simulate(const struct testbed *testbed, const struct trial *trial,
-                    struct run_record *record, struct failure *failure)
+bool injection_simulate(const struct testbed *testbed, const struct injection *injection,
+                        struct run_record *record, struct failure *failure)
 {
-    return run_trial(testbed, trial, 0, record, failure);
+    return run_trial(testbed, injection, 0, record, failure);
 }
 
 /* The printed command can have a shorter duration, because `conclave run` extends it by itself. */
-static sim_ns window_to_show(const struct testbed *testbed, const struct trial_result *result,
+static sim_ns window_to_show(const struct testbed *testbed, const struct injection_result *result,
                              sim_ns end)
 {
-    const sim_ns enough = result->problems.of[PROBLEM_STAYS_DOWN].at + trial_window(testbed);
+    const sim_ns enough = result->problems.of[PROBLEM_STAYS_DOWN].at + injection_window(testbed);
     const bool shortens = problems_worst(&result->problems) == PROBLEM_STAYS_DOWN && enough < end;
-    return trial_round(testbed, (shortens ? enough : end) - result->trial.at);
+    return injection_round(testbed, (shortens ? enough : end) - result->injection.at);
 }
 
-bool trial_wait(const struct testbed *testbed, const struct trial *trial, sim_ns calm,
-                const struct requirements *required, struct trial_result *result,
-                struct failure *failure)
+bool injection_wait(const struct testbed *testbed, const struct injection *injection, sim_ns calm,
+                    const struct requirements *required, struct injection_result *result,
+                    struct failure *failure)
 {
     struct run_record record;
     sim_assert(calm > 0);
-    const bool good = run_trial(testbed, trial, calm, &record, failure)
-                      && trial_observe(trial, &record, required, result, failure);
+    const bool good = run_trial(testbed, injection, calm, &record, failure)
+                      && injection_observe(injection, &record, required, result, failure);
     if (good)
-        result->trial.window = window_to_show(testbed, result, record.result.ended_at);
+        result->injection.window = window_to_show(testbed, result, record.result.ended_at);
     run_record_free(&record);
     return good;
 }
 
-double trial_outage(const struct trial_result *result)
+double injection_outage(const struct injection_result *result)
 {
     const struct problem *h = &result->problems.of[PROBLEM_OUTAGE];
     return fmax(h->longest, h->remaining);

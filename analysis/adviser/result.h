@@ -1,6 +1,6 @@
-/* What the runs of one candidate have shown in one column. */
-#ifndef CONCLAVE_ADVISER_CELL_H
-#define CONCLAVE_ADVISER_CELL_H
+/* What the runs of one candidate have shown in one trial. */
+#ifndef CONCLAVE_ADVISER_RESULT_H
+#define CONCLAVE_ADVISER_RESULT_H
 
 #include "analysis/adviser/symptoms.h"
 #include "analysis/adviser/testbed/budget.h"
@@ -11,11 +11,11 @@
 
 #define FAULT_BITS 64u
 
-/* Each depth continues the one before it, but DEPTH_VERIFY has a cell of its own, with fresh seeds.
- * Only the variations of the scenario get DEPTH_GLANCE, because their runs are long. */
+/* Each depth continues the one before it, but DEPTH_VERIFY has a result of its own, with fresh
+ * seeds. Only the variations of the scenario get DEPTH_GLANCE, because their runs are long. */
 enum depth { DEPTH_NONE, DEPTH_GLANCE, DEPTH_SCREEN, DEPTH_SAMPLE, DEPTH_VERIFY };
 
-/* One symptom in one cell. All zero: not measured. */
+/* One symptom in one result. All zero: not measured. */
 struct count {
     uint64_t runs;
     uint64_t failing; /* runs that have it */
@@ -31,7 +31,7 @@ struct storm_sums {
     uint64_t other_false_failovers; /* outside these */
 };
 
-struct cell {
+struct trial_result {
     enum depth depth;
     struct seeds seeds;      /* of its runs */
     uint64_t events;         /* that they have cost */
@@ -41,7 +41,7 @@ struct cell {
     bool lacks_store;        /* a run stays down because the store has lost its quorum */
     uint64_t digest;      /* of the first runs: it differs if a change has had any effect on them */
     struct count *counts; /* by symptom */
-    /* Of COLUMN_CHECK: by symptom, the warning with this candidate's values, or NULL. */
+    /* Of TRIAL_CHECK: by symptom, the warning with this candidate's values, or NULL. */
     const char **warnings;
     struct problems problems;
     struct goal_sample goals;
@@ -75,7 +75,7 @@ struct pace {
     struct rate rate; /* of false failovers, as far as it is estimated; see rates.h */
 };
 
-/* What all cells of a table share. */
+/* What all results of a search share. */
 struct bench {
     const struct scenario *scenario; /* with the present settings */
     struct symptoms symptoms;
@@ -91,20 +91,20 @@ struct bench {
     struct arena *arena;
 };
 
-/* The order to bring a cell to a depth. */
-struct cell_job {
+/* The order to bring a result to a depth. */
+struct result_job {
     struct bench *bench;
     const struct scenario *scenario; /* with the candidate's changes */
     struct pace *pace;
-    struct cell *cell;
+    struct trial_result *result;
     enum depth depth;
     struct failure *failure;
-    /* See cell_scenario(); or NULL. */
+    /* See result_scenario(); or NULL. */
     void (*alter)(const void *context, struct scenario *scenario);
     const void *alter_context;
 };
 
-/* Which symptoms a column counts, besides safety, staying down and false failovers. */
+/* Which symptoms a trial counts, besides safety, staying down and false failovers. */
 struct counting {
     bool is_scenario; /* outages, storms and leader changes, and all goals */
     bool has_goals;   /* without `is_scenario`: the goals on the failover */
@@ -115,61 +115,61 @@ struct counting {
 };
 
 /* Close it before the bench's arena ends. */
-struct cell *cell_create(const struct bench *bench);
-void cell_close(struct cell *cell);
+struct trial_result *result_create(const struct bench *bench);
+void result_close(struct trial_result *result);
 /* Drops its runs. */
-void cell_reset(struct cell *cell, const struct bench *bench);
+void result_reset(struct trial_result *result, const struct bench *bench);
 
-/* The job's scenario with the changes of a column, and then those of job->alter. The caller owns
+/* The job's scenario with the changes of a trial, and then those of job->alter. The caller owns
  * it; see change_apply(). */
-struct scenario *cell_scenario(const struct cell_job *job, const struct fix_changes *changes);
+struct scenario *result_scenario(const struct result_job *job, const struct fix_changes *changes);
 
-/* Runs the next seeds of this scenario, as many as the depth asks for and a cell can afford. False:
- * *job->failure says why. */
-bool cell_run(const struct cell_job *job, const struct scenario *scenario,
-              struct counting counting);
+/* Runs the next seeds of this scenario, as many as the depth asks for and a result can afford.
+ * False: *job->failure says why. */
+bool result_run(const struct result_job *job, const struct scenario *scenario,
+                struct counting counting);
 
-/* The same for a trial of the job's scenario; see testbed/trial.h. The cell gets no runs if the
- * cluster lacks the fault, as a server lacks a health check. */
-struct trial;
-bool cell_run_trial(const struct cell_job *job, const struct trial *trial,
-                    struct counting counting);
+/* The same for an injection into the job's scenario; see testbed/injection.h. The result gets no
+ * runs if the cluster lacks the fault, as a server lacks a health check. */
+struct injection;
+bool result_run_injection(const struct result_job *job, const struct injection *injection,
+                          struct counting counting);
 
-/* For a column whose runs are not those that the user's goals are meant for. */
-void cell_forget_goals(const struct cell_job *job);
+/* For a trial whose runs are not those that the user's goals are meant for. */
+void result_forget_goals(const struct result_job *job);
 
 /* The most events of a single run. */
-uint64_t cell_run_events(const struct budget *budget);
+uint64_t result_run_events(const struct budget *budget);
 
 /* Adds one run with this amount of the symptom; 0: it does not have it. */
 void count_add(struct count *count, double amount);
 
-/* Counts safety and staying down in the runs of *problems, which become the cell's. For a column
+/* Counts safety and staying down in the runs of *problems, which become the result's. For a trial
  * that makes its own runs. */
-void cell_take_problems(struct cell *cell, const struct problems *problems);
+void result_take_problems(struct trial_result *result, const struct problems *problems);
 
 /* Who led in a clear majority of the runs when this entry of `faults` first began; or NODE_NONE. */
-node_id cell_leader_at(const struct cell *cell, unsigned entry);
+node_id result_leader_at(const struct trial_result *result, unsigned entry);
 
 /* The mean seconds without service in a run; NAN without runs. */
-double cell_downtime(const struct cell *cell);
+double result_downtime(const struct trial_result *result);
 
 /* The mean number in a run; NAN without runs. */
-double cell_leader_changes(const struct cell *cell);
+double result_leader_changes(const struct trial_result *result);
 
 /* Of the runs that have a value; NAN if none has. */
-double cell_mean(const struct cell *cell, const struct metric_info *metric);
+double result_mean(const struct trial_result *result, const struct metric_info *metric);
 
 /* The median outage of a standard failure, in seconds; INFINITY if the cluster stays down in most
  * runs, and NAN without runs. A few runs suffice to find a failover that is much too slow. To print
  * one, see candidate_failover(). */
-double cell_failover(const struct cell *cell);
+double result_failover(const struct trial_result *result);
 /* Sets the count of SYMPTOM_SLOW. Outages above `limit` seconds fail if the median is one of them,
  * or if those that are also much longer than the median are clearly more than OFTEN_SHARE of all.
  * The amount is the median of the failing runs, or else of all runs. */
-void cell_count_slow(struct cell *cell, double limit);
+void result_count_slow(struct trial_result *result, double limit);
 /* Whether some failovers were slow, and only more runs can tell whether they are frequent. */
-bool cell_may_be_slow(const struct cell *cell);
+bool result_may_be_slow(const struct trial_result *result);
 
 /* ---- excuses.c: what the faults of a run may cost */
 

@@ -1,4 +1,4 @@
-#include "analysis/adviser/columns.h"
+#include "analysis/adviser/trials.h"
 
 #include <math.h>
 #include <string.h>
@@ -14,11 +14,11 @@
 
 #define CERTAINTY (UINT64_C(1) << 32) /* of a rate */
 
-/* The column of frequent faults has each fault this often, and so many timeouts between two. */
+/* The trial of frequent faults has each fault this often, and so many timeouts between two. */
 #define OCCURRENCES 4
 #define APART_TIMEOUTS 20
 
-/* How a column differs from the scenario as written. */
+/* How a trial differs from the scenario as written. */
 struct variation {
     double stretch; /* of the faults' lengths, the latencies, the losses and the clocks' errors */
     bool is_calm, is_frequent;
@@ -26,20 +26,21 @@ struct variation {
 
 /* ---- Warnings -------------------------------------------------------------------------------- */
 
-static bool check(const struct cell_job *job, const struct column *)
+static bool check(const struct result_job *job, const struct trial *)
 {
     struct bench *bench = job->bench;
-    struct count *counts = job->cell->counts;
+    struct count *counts = job->result->counts;
     struct warning_list list = {.skipped = WARNING_ON_FILE};
     struct warning warning;
     warning_list_add(&list, job->scenario, true);
-    job->cell->warnings = arena_array(bench->arena, bench->symptoms.capacity, sizeof(const char *));
+    job->result->warnings
+        = arena_array(bench->arena, bench->symptoms.capacity, sizeof(const char *));
     for (size_t i = 0; i < list.count; i++) {
         if (!warning_list_entry(&list, i, &warning))
             continue;
         const unsigned symptom = symptoms_of_warning(&bench->symptoms, &warning);
         if (counts[symptom].runs == 0)
-            job->cell->warnings[symptom] = arena_format(bench->arena, "%s", warning.words);
+            job->result->warnings[symptom] = arena_format(bench->arena, "%s", warning.words);
         count_add(&counts[symptom], 1);
     }
     warning_list_clear(&list);
@@ -47,7 +48,7 @@ static bool check(const struct cell_job *job, const struct column *)
     count_add(&counts[SYMPTOM_HEARTBEAT],
               value_ranges_have_rare_heartbeat(&bench->ranges, job->scenario));
     count_add(&counts[SYMPTOM_LIMITS], !value_ranges_allow(&bench->ranges, job->scenario));
-    job->cell->depth = DEPTH_VERIFY;
+    job->result->depth = DEPTH_VERIFY;
     return true;
 }
 
@@ -233,17 +234,17 @@ static void vary(struct scenario *s, const struct variation *v, const struct ben
 }
 
 /* The caller owns the result, which borrows from the arena. NULL: it refuses the writes. */
-static struct scenario *column_scenario(const struct column *column, const struct cell_job *job,
-                                        struct arena *arena)
+static struct scenario *trial_scenario(const struct trial *trial, const struct result_job *job,
+                                       struct arena *arena)
 {
-    const struct variation *v = column->context;
+    const struct variation *v = trial->context;
     const struct bench *bench = job->bench;
     struct fix_changes changes = {0};
     if (bench->symptoms.goals.need_writes
         || (v->is_frequent && scenario_lacks_writes(job->scenario)))
         writes_add_missing(&changes, bench->scenario, bench->arena);
-    job->cell->set = changes;
-    struct scenario *s = cell_scenario(job, &changes);
+    job->result->set = changes;
+    struct scenario *s = result_scenario(job, &changes);
     if (s == NULL)
         return NULL;
     if (v->is_frequent || v->stretch > 1)
@@ -259,40 +260,40 @@ static struct scenario *column_scenario(const struct column *column, const struc
     return s;
 }
 
-static bool run_scenario(const struct cell_job *job, const struct column *column)
+static bool run_scenario(const struct result_job *job, const struct trial *trial)
 {
-    const struct variation *v = column->context;
+    const struct variation *v = trial->context;
     struct arena arena = {0};
-    struct scenario *s = column_scenario(column, job, &arena);
-    const bool good = s != NULL ? cell_run(job, s, (struct counting){true, .stretch = v->stretch})
+    struct scenario *s = trial_scenario(trial, job, &arena);
+    const bool good = s != NULL ? result_run(job, s, (struct counting){true, .stretch = v->stretch})
                                 : failure_set(job->failure, "the scenario cannot run with writes");
     /* The user's goals are meant for the faults at their own rate. */
     if (v->is_frequent)
-        cell_forget_goals(job);
+        result_forget_goals(job);
     /* So is the limit of false failovers. */
     if (v->is_frequent || v->stretch > 1) {
-        job->cell->counts[SYMPTOM_FALSE_FAILOVERS] = (struct count){0};
-        job->cell->counts[SYMPTOM_SINGLE_STALL] = (struct count){0};
+        job->result->counts[SYMPTOM_FALSE_FAILOVERS] = (struct count){0};
+        job->result->counts[SYMPTOM_SINGLE_STALL] = (struct count){0};
     }
     if (v->is_frequent && closer_gap(job->bench->scenario) > 0)
-        job->cell->counts[SYMPTOM_LONG_OUTAGE] = (struct count){0};
+        job->result->counts[SYMPTOM_LONG_OUTAGE] = (struct count){0};
     scenario_free(s);
     arena_free(&arena);
     return good;
 }
 
-static bool run_written(const struct cell_job *job, const struct column *column)
+static bool run_written(const struct result_job *job, const struct trial *trial)
 {
     if (job->bench->limit.is_objective) {
         if (!rates_estimate(job))
             return false;
-        job->cell->goals.objective_runs.rate = job->pace->rate;
+        job->result->goals.objective_runs.rate = job->pace->rate;
     }
-    return run_scenario(job, column);
+    return run_scenario(job, trial);
 }
 
-/* The cell stays empty if the scenario has no fault for it. */
-static bool run_meanwhile(const struct cell_job *job, const struct column *)
+/* The result stays empty if the scenario has no fault for it. */
+static bool run_meanwhile(const struct result_job *job, const struct trial *)
 {
     const struct bench *bench = job->bench;
     struct meanwhile_crash crash;
@@ -303,8 +304,8 @@ static bool run_meanwhile(const struct cell_job *job, const struct column *)
     /* A fault that ends within a usual failover cannot show that it prevents one. */
     const bool can_elect = (double) crash.length > MUCH * bench->usual_failover * 1e9;
     const struct counting counting = {true, .stretch = 1, .crash_at = can_elect ? crash.at : 0};
-    const bool good = s == NULL || cell_run(job, s, counting);
-    cell_forget_goals(job);
+    const bool good = s == NULL || result_run(job, s, counting);
+    result_forget_goals(job);
     scenario_free(s);
     arena_free(&arena);
     return good;
@@ -323,14 +324,14 @@ static bool is_unreliable(const struct scenario *s)
     return scenario_loses_messages(s) || is_slow_without_faults(s);
 }
 
-/* Aim: claim no margin if the runs have the same faults as the scenario. The cell stays empty. */
-static bool run_longer(const struct cell_job *job, const struct column *column)
+/* Aim: claim no margin if the runs have the same faults as the scenario. The result stays empty. */
+static bool run_longer(const struct result_job *job, const struct trial *trial)
 {
     const struct scenario *s = job->bench->scenario;
     bool has_margin = !has_any_fault(s) || is_unreliable(s) || s->hiccup_count > 0;
     for (uint32_t i = 0; i < s->fault_count; i++)
         has_margin |= can_be_stretched(&s->faults[i]);
-    return !has_margin || run_scenario(job, column);
+    return !has_margin || run_scenario(job, trial);
 }
 
 /* Whether a longer run has more of what disturbs the cluster. */
@@ -400,7 +401,7 @@ static void end_recurrences(struct scenario *s, sim_ns end, struct arena *arena)
 
 /* Runs the scenario for this long, if the candidate waits longer. With `adds_faults`, recurring
  * faults go on after the written end. */
-static bool run_until(const struct cell_job *job, sim_ns duration, bool adds_faults)
+static bool run_until(const struct result_job *job, sim_ns duration, bool adds_faults)
 {
     const struct bench *bench = job->bench;
     const struct scenario *written = bench->scenario;
@@ -411,30 +412,30 @@ static bool run_until(const struct cell_job *job, sim_ns duration, bool adds_fau
     if (bench->symptoms.goals.need_writes)
         writes_add_missing(&changes, written, bench->arena);
     struct arena arena = {0};
-    struct scenario *s = cell_scenario(job, &changes);
+    struct scenario *s = result_scenario(job, &changes);
     if (s != NULL && !adds_faults)
         end_recurrences(s, written->duration, &arena);
-    const bool good = s == NULL || cell_run(job, s, (struct counting){true, .stretch = 1});
+    const bool good = s == NULL || result_run(job, s, (struct counting){true, .stretch = 1});
     scenario_free(s);
     arena_free(&arena);
     return good;
 }
 
 /* Aim: a longer timeout also holds if a lasting cause has had many chances to exhaust it. */
-static bool run_extended(const struct cell_job *job, const struct column *)
+static bool run_extended(const struct result_job *job, const struct trial *)
 {
     const struct scenario *written = job->bench->scenario;
     const sim_ns duration = EXTENDED_TIMEOUTS * job->pace->timeout;
-    const bool is_covered = duration <= frequent_duration(written); /* by another column */
+    const bool is_covered = duration <= frequent_duration(written); /* by another trial */
     const bool good
         = is_covered || !has_lasting_condition(written) || run_until(job, duration, true);
     /* The user's goals are meant for the faults of one run. */
-    cell_forget_goals(job);
+    result_forget_goals(job);
     return good;
 }
 
 /* Aim: a longer timeout gets no credit because the run ends before it can expire. */
-static bool run_completed(const struct cell_job *job, const struct column *)
+static bool run_completed(const struct result_job *job, const struct trial *)
 {
     const struct scenario *written = job->bench->scenario;
     const sim_ns duration = end_of_effects(written, job->pace->timeout);
@@ -451,41 +452,41 @@ static bool run_completed(const struct cell_job *job, const struct column *)
         }                                                                                          \
     }
 
-static const struct column first_columns[] = {
-    [COLUMN_CHECK] = {"check", ROLE_STANDARD, PART_SCENARIO, .measure = check},
-    [COLUMN_WRITTEN] = {"in your scenario", ROLE_OWN, PART_SCENARIO, run_written,
-                        .context = &(const struct variation){.stretch = 1}},
-    [COLUMN_LONGER] = {"with faults " MARGIN_WORDS " times as severe", ROLE_EVIDENCE, PART_SCENARIO,
-                       run_longer, .context = &(const struct variation){.stretch = MARGIN_FACTOR}},
-    [COLUMN_MEANWHILE]
+static const struct trial first_trials[] = {
+    [TRIAL_CHECK] = {"check", ROLE_STANDARD, PART_SCENARIO, .measure = check},
+    [TRIAL_WRITTEN] = {"in your scenario", ROLE_OWN, PART_SCENARIO, run_written,
+                       .context = &(const struct variation){.stretch = 1}},
+    [TRIAL_LONGER] = {"with faults " MARGIN_WORDS " times as severe", ROLE_EVIDENCE, PART_SCENARIO,
+                      run_longer, .context = &(const struct variation){.stretch = MARGIN_FACTOR}},
+    [TRIAL_MEANWHILE]
     = {"if the leader crashes meanwhile", ROLE_EVIDENCE, PART_SCENARIO, .measure = run_meanwhile},
-    [COLUMN_EXTENDED] = {"in a longer run", ROLE_EVIDENCE, PART_SCENARIO, .measure = run_extended},
-    [COLUMN_COMPLETED]
+    [TRIAL_EXTENDED] = {"in a longer run", ROLE_EVIDENCE, PART_SCENARIO, .measure = run_extended},
+    [TRIAL_COMPLETED]
     = {"after the end of the run", ROLE_EVIDENCE, PART_SCENARIO, .measure = run_completed},
-    [COLUMN_CALM] = OF_SCENARIO("no faults", ROLE_EVIDENCE, 1, .is_calm = true),
-    [COLUMN_RATE] = {"everyday stalls and loss", ROLE_OWN, PART_STALLS, .measure = rates_measure},
+    [TRIAL_CALM] = OF_SCENARIO("no faults", ROLE_EVIDENCE, 1, .is_calm = true),
+    [TRIAL_RATE] = {"everyday stalls and loss", ROLE_OWN, PART_STALLS, .measure = rates_measure},
 };
-static const struct column frequent
+static const struct trial frequent
     = OF_SCENARIO("frequent faults", ROLE_OWN, 1, .is_frequent = true);
 
 static const struct variation frequent_and_longer = {MARGIN_FACTOR, .is_frequent = true};
 
-unsigned columns_list(struct column columns[COLUMNS_MAX], const struct bench *bench)
+unsigned trials_list(struct trial trials[TRIALS_MAX], const struct bench *bench)
 {
     const struct scenario *s = bench->scenario;
-    unsigned count = sizeof first_columns / sizeof *first_columns;
-    memcpy(columns, first_columns, sizeof first_columns);
-    sim_assert(count == COLUMN_CRASH);
-    columns_add_failures(columns, &count, bench);
+    unsigned count = sizeof first_trials / sizeof *first_trials;
+    memcpy(trials, first_trials, sizeof first_trials);
+    sim_assert(count == TRIAL_CRASH);
+    trials_add_failures(trials, &count, bench);
     if (closer_gap(s) > 0 || frequent_duration(s) > s->duration || scenario_lacks_writes(s))
-        columns[count++] = frequent;
+        trials[count++] = frequent;
     if (closer_gap(s) > 0 && bench->symptoms.goals.count == 0)
-        columns[COLUMN_LONGER].context = &frequent_and_longer;
+        trials[TRIAL_LONGER].context = &frequent_and_longer;
     return count;
 }
 
-bool column_varies_scenario(const struct column *column)
+bool trial_varies_scenario(const struct trial *trial)
 {
-    return column->measure == run_written || column->measure == run_scenario
-           || column->measure == run_longer;
+    return trial->measure == run_written || trial->measure == run_scenario
+           || trial->measure == run_longer;
 }

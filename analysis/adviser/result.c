@@ -1,9 +1,9 @@
-#include "analysis/adviser/cell.h"
+#include "analysis/adviser/result.h"
 
 #include <math.h>
 #include <stdlib.h>
 
-#include "analysis/adviser/testbed/trial.h"
+#include "analysis/adviser/testbed/injection.h"
 #include "analysis/adviser/thresholds.h"
 #include "analysis/record/leaderships.h"
 #include "analysis/statistics/decision.h"
@@ -14,7 +14,7 @@
 
 #define TRACE 1e-9 /* the amount of a problem that took no time */
 
-/* The events of a cell, in units of its share of the budget. An objective can need thousands of
+/* The events of a result, in units of its share of the budget. An objective can need thousands of
  * runs, and the runs of a standard failure are short. */
 static const double event_shares[]
     = {[DEPTH_GLANCE] = 0.01, [DEPTH_SCREEN] = 0.075, [DEPTH_SAMPLE] = 0.4, [DEPTH_VERIFY] = 1.25};
@@ -22,29 +22,29 @@ static const double event_shares[]
 #define FAILURE_SHARE 0.15
 
 struct running {
-    const struct cell_job *job;
+    const struct result_job *job;
     struct counting counting;
-    uint64_t events_max; /* of the cell; a batch's own limit leaves out the continued runs */
+    uint64_t events_max; /* of the result; a batch's own limit leaves out the continued runs */
 };
 
-struct cell *cell_create(const struct bench *bench)
+struct trial_result *result_create(const struct bench *bench)
 {
-    struct cell *cell = arena_take(bench->arena, sizeof *cell);
-    cell->counts = arena_array(bench->arena, bench->symptoms.capacity, sizeof *cell->counts);
-    return cell;
+    struct trial_result *result = arena_take(bench->arena, sizeof *result);
+    result->counts = arena_array(bench->arena, bench->symptoms.capacity, sizeof *result->counts);
+    return result;
 }
 
-void cell_close(struct cell *cell)
+void result_close(struct trial_result *result)
 {
-    goal_sample_free(&cell->goals);
+    goal_sample_free(&result->goals);
 }
 
-void cell_reset(struct cell *cell, const struct bench *bench)
+void result_reset(struct trial_result *result, const struct bench *bench)
 {
-    const enum depth depth = cell->depth;
-    cell_close(cell);
-    *cell = *cell_create(bench);
-    cell->depth = depth;
+    const enum depth depth = result->depth;
+    result_close(result);
+    *result = *result_create(bench);
+    result->depth = depth;
 }
 
 /* ---- One run --------------------------------------------------------------------------------- */
@@ -64,18 +64,18 @@ static void count_add_trace(struct count *count, double amount, bool fails)
     count->failing -= amount > 0 && !fails;
 }
 
-void cell_take_problems(struct cell *cell, const struct problems *problems)
+void result_take_problems(struct trial_result *result, const struct problems *problems)
 {
     static const enum problem_kind kinds[] = {[SYMPTOM_VIOLATION] = PROBLEM_VIOLATION,
                                               [SYMPTOM_SPLIT_BRAIN] = PROBLEM_SPLIT_BRAIN,
                                               [SYMPTOM_LOST_WRITES] = PROBLEM_LOST_WRITES,
                                               [SYMPTOM_STAYS_DOWN] = PROBLEM_STAYS_DOWN};
     const struct problem_sizes sizes = problem_sizes_of(problems);
-    cell->problems = *problems;
+    result->problems = *problems;
     for (unsigned i = 0; i < sizeof kinds / sizeof *kinds; i++) {
         const uint64_t failing = problems->of[kinds[i]].runs;
         const double amount = failing > 0 ? fmax(sizes.of[kinds[i]], TRACE) : 0;
-        cell->counts[i] = (struct count){problems->runs, failing, failing, .amount = amount};
+        result->counts[i] = (struct count){problems->runs, failing, failing, .amount = amount};
     }
 }
 
@@ -115,7 +115,8 @@ static void count_successor(const struct running *x, const struct run_record *re
     const sim_ns won = next < r->leadership_count ? r->leaderships[next].begin : SIM_FOREVER;
     const bool is_missing = won >= record->scenario->duration;
     const bool is_late = (double) (won - crash) > MUCH * (double) x->job->pace->timeout;
-    count_add_trace(&x->job->cell->counts[SYMPTOM_NO_SUCCESSOR], is_missing || is_late, is_missing);
+    count_add_trace(&x->job->result->counts[SYMPTOM_NO_SUCCESSOR], is_missing || is_late,
+                    is_missing);
 }
 
 static bool count_storm(void *count, const struct storm_row *)
@@ -153,10 +154,10 @@ static void count_scenario(const struct running *x, const struct run_record *rec
                            const struct problems *problems)
 {
     const struct bench *bench = x->job->bench;
-    struct count *counts = x->job->cell->counts;
+    struct count *counts = x->job->result->counts;
     const struct election_causes causes = election_causes_of(record, bench->scenario);
     count_add(&counts[SYMPTOM_STORM], storms_of(bench, record));
-    add_storms(&x->job->cell->storms, &record->result);
+    add_storms(&x->job->result->storms, &record->result);
     count_add(&counts[SYMPTOM_STORE], (double) causes.of_store);
     if (x->counting.crash_at > 0)
         count_successor(x, record);
@@ -175,10 +176,10 @@ static void count_scenario(const struct running *x, const struct run_record *rec
     outages->touched += is_long || total > allowed;
     outages->amount += (total - outages->amount) / (double) outages->runs;
     /* A failover is long now and then. Without one, a clear excess counts even if it is rare. */
-    x->job->cell->unexcused_runs
+    x->job->result->unexcused_runs
         += (is_long || total > MARGIN_FACTOR * allowed) && causes.excused + causes.repeated == 0;
     const bool is_often = (double) outages->touched > OFTEN_SHARE * (double) outages->runs;
-    outages->failing = is_often ? outages->touched : x->job->cell->unexcused_runs;
+    outages->failing = is_often ? outages->touched : x->job->result->unexcused_runs;
 }
 
 /* A standard failure takes the leader away on purpose. In the scenario, the rate judges the
@@ -187,7 +188,7 @@ static void count_scenario(const struct running *x, const struct run_record *rec
 static void count_false_failovers(const struct running *x, const struct run_record *record)
 {
     const struct run_result *r = &record->result;
-    struct count *counts = x->job->cell->counts;
+    struct count *counts = x->job->result->counts;
     double asked = 0, unasked = 0, left_to_rate = 0;
     for (uint32_t i = 0; i < r->election_count; i++) {
         const struct election_row *e = &r->elections[i];
@@ -200,20 +201,20 @@ static void count_false_failovers(const struct running *x, const struct run_reco
     count_add(&counts[SYMPTOM_FALSE_FAILOVERS], unasked - left_to_rate);
     if (x->counting.is_scenario) {
         count_add(&counts[SYMPTOM_SINGLE_STALL], asked);
-        count_add(&x->job->cell->unasked, unasked);
+        count_add(&x->job->result->unasked, unasked);
     }
 }
 
 static void note_summary(const struct running *x, const struct run_record *record)
 {
-    struct cell *cell = x->job->cell;
+    struct trial_result *result = x->job->result;
     struct arena arena = {0};
     const struct problem_table summary = problem_table_of_run(&arena, record);
     for (unsigned i = 0; i < summary.problem_count; i++) {
         const enum problem_topic topic = summary.rows[i].topic;
-        if (cell->marks[topic] == 0)
-            cell->marked_seeds[topic] = record->result.seed;
-        cell->marks[topic]++;
+        if (result->marks[topic] == 0)
+            result->marked_seeds[topic] = record->result.seed;
+        result->marks[topic]++;
     }
     arena_free(&arena);
 }
@@ -227,7 +228,7 @@ static bool has_untested_faults(const struct run_result *r)
     return faults_precede_leaders(r);
 }
 
-static void note_faults(struct cell *cell, const struct run_record *record)
+static void note_faults(struct trial_result *result, const struct run_record *record)
 {
     uint64_t met = 0;
     for (uint32_t i = 0; i < record->result.fault_count; i++) {
@@ -239,13 +240,13 @@ static void note_faults(struct cell *cell, const struct run_record *record)
         node_id leader = leader_before(&record->result, f->begin);
         if (leader == NODE_NONE)
             leader = holder_before(&record->result, f->begin);
-        struct leader_vote *vote = &cell->leaders[f->spec];
+        struct leader_vote *vote = &result->leaders[f->spec];
         if (vote->margin == 0 || vote->node == leader)
             *vote = (struct leader_vote){leader, vote->margin + 1};
         else
             vote->margin--;
     }
-    cell->faults_met |= met;
+    result->faults_met |= met;
 }
 
 static uint64_t digest_with(uint64_t digest, const struct run_record *record,
@@ -261,49 +262,49 @@ static bool add_run(void *context, const struct run_record *record)
 {
     const struct running *x = context;
     struct bench *bench = x->job->bench;
-    struct cell *cell = x->job->cell;
+    struct trial_result *result = x->job->result;
     if (!budget_overdraw(bench->budget, record, x->job->failure))
         return false;
     bench->runs++;
-    cell->events += budget_cost_of(record);
-    count_add(&cell->counts[SYMPTOM_TOO_BUSY], !run_record_is_complete(record));
+    result->events += budget_cost_of(record);
+    count_add(&result->counts[SYMPTOM_TOO_BUSY], !run_record_is_complete(record));
     if (!run_record_is_complete(record))
         return false;
 
-    cell->seconds += (double) record->result.ended_at / 1e9;
-    cell->unled_runs += has_untested_faults(&record->result);
-    struct problems all = cell->problems;
+    result->seconds += (double) record->result.ended_at / 1e9;
+    result->unled_runs += has_untested_faults(&record->result);
+    struct problems all = result->problems;
     const struct problems own = problems_of(record, 0);
-    cell->lacks_store |= problems_have(&own, PROBLEM_STAYS_DOWN) && record->has_lost_store;
+    result->lacks_store |= problems_have(&own, PROBLEM_STAYS_DOWN) && record->has_lost_store;
     if (x->counting.is_blip)
-        count_add(&cell->counts[SYMPTOM_FALSE_FAILOVERS],
+        count_add(&result->counts[SYMPTOM_FALSE_FAILOVERS],
                   (double) own.of[PROBLEM_LEADER_CHANGES].count);
     else
         count_false_failovers(x, record);
     if (x->counting.is_scenario) {
         const struct untested untested = untested_of(record);
-        untested_add(&cell->untested, &untested);
+        untested_add(&result->untested, &untested);
         count_scenario(x, record, &own);
         note_summary(x, record);
-        note_faults(cell, record);
+        note_faults(result, record);
     } else {
         const double outage = fmax(longest_outage(&own), (double) own.longer.last_outage / 1e9);
-        cell->outages[cell->seeds.count]
+        result->outages[result->seeds.count]
             = problems_have(&own, PROBLEM_STAYS_DOWN) ? (double) INFINITY : outage;
     }
     if (x->counting.is_scenario || x->counting.has_goals)
-        goal_sample_add(&cell->goals, &bench->symptoms.goals, record);
+        goal_sample_add(&result->goals, &bench->symptoms.goals, record);
     for (uint32_t i = 0; i < metric_count(); i++) {
-        cell->metrics[i].sum
+        result->metrics[i].sum
             += record->result.metrics[i].defined ? record->result.metrics[i].lo : 0;
-        cell->metrics[i].runs += record->result.metrics[i].defined;
+        result->metrics[i].runs += record->result.metrics[i].defined;
     }
-    if (cell->seeds.count < SCREEN_RUNS)
-        cell->digest = digest_with(cell->digest, record, &own);
+    if (result->seeds.count < SCREEN_RUNS)
+        result->digest = digest_with(result->digest, record, &own);
     problems_add(&all, &own);
-    cell_take_problems(cell, &all);
-    cell->seeds.count++;
-    return cell->events < x->events_max;
+    result_take_problems(result, &all);
+    result->seeds.count++;
+    return result->events < x->events_max;
 }
 
 /* ---- All runs -------------------------------------------------------------------------------- */
@@ -326,56 +327,56 @@ static struct count count_of_goal(const struct symptom *s, struct goal_result r,
 static void count_all_runs(const struct running *x)
 {
     const struct symptoms *symptoms = &x->job->bench->symptoms;
-    struct cell *cell = x->job->cell;
-    goal_sample_judge(&cell->goals, &symptoms->goals);
+    struct trial_result *result = x->job->result;
+    goal_sample_judge(&result->goals, &symptoms->goals);
     for (unsigned i = 0; i < symptoms->goals.count; i++) {
         const struct symptom *symptom = &symptoms->all[SYMPTOM_FIRST_GOAL + i];
         if (x->counting.is_scenario || (x->counting.has_goals && symptom->is_of_failover))
-            cell->counts[SYMPTOM_FIRST_GOAL + i]
-                = count_of_goal(symptom, goal_sample_result(&cell->goals, i), x->job->depth);
+            result->counts[SYMPTOM_FIRST_GOAL + i]
+                = count_of_goal(symptom, goal_sample_result(&result->goals, i), x->job->depth);
     }
     if (x->counting.slow > 0)
-        cell_count_slow(cell, x->counting.slow);
+        result_count_slow(result, x->counting.slow);
 }
 
-static bool has_open_objective(const struct cell *cell, const struct symptoms *symptoms)
+static bool has_open_objective(const struct trial_result *result, const struct symptoms *symptoms)
 {
     for (unsigned i = 0; i < symptoms->goals.count; i++)
         if (symptoms->goals.all[i].kind == USER_OBJECTIVE
-            && cell->counts[SYMPTOM_FIRST_GOAL + i].runs > 0
-            && goal_sample_result(&cell->goals, i).state == GOAL_OPEN)
+            && result->counts[SYMPTOM_FIRST_GOAL + i].runs > 0
+            && goal_sample_result(&result->goals, i).state == GOAL_OPEN)
             return true;
     return false;
 }
 
-uint64_t cell_run_events(const struct budget *budget)
+uint64_t result_run_events(const struct budget *budget)
 {
-    return budget->total / CELL_SHARES / 2;
+    return budget->total / RESULT_SHARES / 2;
 }
 
 static bool run_up_to(struct running *x, const struct scenario *s, uint64_t runs, double shares)
 {
     struct bench *bench = x->job->bench;
-    struct cell *cell = x->job->cell;
-    const uint64_t events = (uint64_t) (shares * (double) bench->budget->total / CELL_SHARES);
-    if (cell->seeds.count >= runs || cell->events >= events
-        || cell->counts[SYMPTOM_TOO_BUSY].failing > 0)
+    struct trial_result *result = x->job->result;
+    const uint64_t events = (uint64_t) (shares * (double) bench->budget->total / RESULT_SHARES);
+    if (result->seeds.count >= runs || result->events >= events
+        || result->counts[SYMPTOM_TOO_BUSY].failing > 0)
         return true;
     double *outages
         = x->counting.is_scenario ? NULL : arena_array(bench->arena, runs, sizeof(double));
-    for (uint64_t i = 0; outages != NULL && i < cell->seeds.count; i++)
-        outages[i] = cell->outages[i];
-    cell->outages = outages;
+    for (uint64_t i = 0; outages != NULL && i < result->seeds.count; i++)
+        outages[i] = result->outages[i];
+    result->outages = outages;
     x->events_max = events;
     /* Threads take time to start, and a glance often ends with its first run. */
     const bool is_long
         = runs > SCREEN_RUNS || (x->counting.is_scenario && x->job->depth > DEPTH_GLANCE);
     struct batch batch = {s,
-                          {cell->seeds.first + cell->seeds.count, runs - cell->seeds.count},
+                          {result->seeds.first + result->seeds.count, runs - result->seeds.count},
                           is_long ? bench->jobs : 1,
-                          cell_run_events(bench->budget),
+                          result_run_events(bench->budget),
                           budget_memory_max(s),
-                          events - cell->events,
+                          events - result->events,
                           .without_hash = true,
                           .finds_prognoses = true};
     return batch_run(&batch, add_run, x, x->job->failure) && !x->job->failure->set;
@@ -398,7 +399,7 @@ static uint64_t runs_of(enum depth depth, const struct budget *budget)
     sim_unreachable();
 }
 
-struct scenario *cell_scenario(const struct cell_job *job, const struct fix_changes *changes)
+struct scenario *result_scenario(const struct result_job *job, const struct fix_changes *changes)
 {
     struct scenario *s = change_apply(job->scenario, changes);
     if (s != NULL && job->alter != NULL)
@@ -406,115 +407,116 @@ struct scenario *cell_scenario(const struct cell_job *job, const struct fix_chan
     return s;
 }
 
-bool cell_run(const struct cell_job *job, const struct scenario *s, struct counting counting)
+bool result_run(const struct result_job *job, const struct scenario *s, struct counting counting)
 {
     struct running x = {job, .counting = counting};
-    struct cell *cell = job->cell;
+    struct trial_result *result = job->result;
     const struct symptoms *symptoms = &job->bench->symptoms;
     uint64_t runs = runs_of(job->depth, job->bench->budget);
     double shares = event_shares[job->depth] * (counting.is_scenario ? 1 : FAILURE_SHARE);
-    if (cell->metrics == NULL)
-        cell->metrics = arena_array(job->bench->arena, metric_count(), sizeof *cell->metrics);
-    cell->seeds.first = job->depth == DEPTH_VERIFY ? FRESH_SEED : 1;
-    cell->goals.objective_runs.is_sequential = job->depth == DEPTH_VERIFY;
+    if (result->metrics == NULL)
+        result->metrics = arena_array(job->bench->arena, metric_count(), sizeof *result->metrics);
+    result->seeds.first = job->depth == DEPTH_VERIFY ? FRESH_SEED : 1;
+    result->goals.objective_runs.is_sequential = job->depth == DEPTH_VERIFY;
     for (;;) {
-        const uint64_t before = cell->seeds.count;
+        const uint64_t before = result->seeds.count;
         if (!run_up_to(&x, s, runs, shares))
             return false;
         count_all_runs(&x);
         /* Slow failovers are expensive, so the small share can end before it shows their rate. */
         if (job->depth == DEPTH_VERIFY && shares < event_shares[DEPTH_VERIFY]
-            && cell_may_be_slow(cell)) {
+            && result_may_be_slow(result)) {
             shares = event_shares[DEPTH_VERIFY];
             continue;
         }
         /* The runs double as with `--runs auto`. */
         runs = runs < SEQUENCE_FIRST_LOOK ? SEQUENCE_FIRST_LOOK : 2 * runs;
         shares = OBJECTIVE_SHARES;
-        const bool can_go_on = cell->seeds.count > before && runs <= SEQUENCE_RUNS_MAX;
-        if (job->depth != DEPTH_VERIFY || !can_go_on || !has_open_objective(cell, symptoms))
+        const bool can_go_on = result->seeds.count > before && runs <= SEQUENCE_RUNS_MAX;
+        if (job->depth != DEPTH_VERIFY || !can_go_on || !has_open_objective(result, symptoms))
             return true;
     }
 }
 
-bool cell_run_trial(const struct cell_job *job, const struct trial *trial, struct counting counting)
+bool result_run_injection(const struct result_job *job, const struct injection *injection,
+                          struct counting counting)
 {
-    job->cell->set = trial_changes(trial, job->scenario, job->bench->arena);
+    job->result->set = injection_changes(injection, job->scenario, job->bench->arena);
     if (job->scenario->expectation_count > 0)
-        fix_changes_set(&job->cell->set, "expect", "[]");
-    struct scenario *s = cell_scenario(job, &job->cell->set);
-    const bool good = s == NULL || cell_run(job, s, counting);
+        fix_changes_set(&job->result->set, "expect", "[]");
+    struct scenario *s = result_scenario(job, &job->result->set);
+    const bool good = s == NULL || result_run(job, s, counting);
     scenario_free(s);
     return good;
 }
 
-void cell_forget_goals(const struct cell_job *job)
+void result_forget_goals(const struct result_job *job)
 {
     for (unsigned i = 0; i < job->bench->symptoms.goals.count; i++)
-        job->cell->counts[SYMPTOM_FIRST_GOAL + i] = (struct count){0};
+        job->result->counts[SYMPTOM_FIRST_GOAL + i] = (struct count){0};
 }
 
 /* ---- Values ---------------------------------------------------------------------------------- */
 
-node_id cell_leader_at(const struct cell *cell, unsigned entry)
+node_id result_leader_at(const struct trial_result *result, unsigned entry)
 {
     sim_assert(entry < FAULT_BITS);
-    const struct leader_vote vote = cell->leaders[entry];
-    return 2 * (uint64_t) vote.margin > cell->problems.runs ? vote.node : NODE_NONE;
+    const struct leader_vote vote = result->leaders[entry];
+    return 2 * (uint64_t) vote.margin > result->problems.runs ? vote.node : NODE_NONE;
 }
 
-double cell_downtime(const struct cell *cell)
+double result_downtime(const struct trial_result *result)
 {
-    const struct problems *all = &cell->problems;
+    const struct problems *all = &result->problems;
     return all->runs > 0 ? problems_time_down(all) / (double) all->runs : (double) NAN;
 }
 
-double cell_leader_changes(const struct cell *cell)
+double result_leader_changes(const struct trial_result *result)
 {
     static const char name[] = "leader_changes";
-    return cell_mean(cell, &metric_infos[metric_find(name, sizeof name - 1)]);
+    return result_mean(result, &metric_infos[metric_find(name, sizeof name - 1)]);
 }
 
-double cell_mean(const struct cell *cell, const struct metric_info *metric)
+double result_mean(const struct trial_result *result, const struct metric_info *metric)
 {
     const struct metric_sum *all
-        = cell->metrics != NULL ? &cell->metrics[metric - metric_infos] : NULL;
+        = result->metrics != NULL ? &result->metrics[metric - metric_infos] : NULL;
     return all != NULL && all->runs > 0 ? all->sum / (double) all->runs : (double) NAN;
 }
 
-double cell_failover(const struct cell *cell)
+double result_failover(const struct trial_result *result)
 {
-    const uint64_t count = cell->outages != NULL ? cell->seeds.count : 0;
+    const uint64_t count = result->outages != NULL ? result->seeds.count : 0;
     if (count == 0)
         return NAN;
-    qsort(cell->outages, count, sizeof *cell->outages, seconds_ascending);
-    return cell->outages[count / 2];
+    qsort(result->outages, count, sizeof *result->outages, seconds_ascending);
+    return result->outages[count / 2];
 }
 
 /* The median alone would hide an election that is fast at the first attempt, but often needs a slow
  * second one. */
-void cell_count_slow(struct cell *cell, double limit)
+void result_count_slow(struct trial_result *result, double limit)
 {
-    const double failover = cell_failover(cell); /* sorts the outages */
+    const double failover = result_failover(result); /* sorts the outages */
     if (!isfinite(failover))
         return;
     const double longest_fast = failover > limit ? limit : fmax(limit, MUCH * failover);
-    const uint64_t runs = cell->seeds.count;
+    const uint64_t runs = result->seeds.count;
     uint64_t fast = 0, slow = 0;
     for (uint64_t i = 0; i < runs; i++) {
-        fast += cell->outages[i] <= longest_fast;
-        slow += cell->outages[i] > longest_fast && isfinite(cell->outages[i]);
+        fast += result->outages[i] <= longest_fast;
+        slow += result->outages[i] > longest_fast && isfinite(result->outages[i]);
     }
     const struct estimate share = estimate_share(slow, runs, Z_FIXED);
-    struct count *count = &cell->counts[SYMPTOM_SLOW];
+    struct count *count = &result->counts[SYMPTOM_SLOW];
     if (failover > limit || share.low > OFTEN_SHARE)
-        *count = (struct count){runs, slow, slow, .amount = cell->outages[fast + slow / 2]};
+        *count = (struct count){runs, slow, slow, .amount = result->outages[fast + slow / 2]};
     else
         *count = (struct count){runs, 0, share.high > OFTEN_SHARE ? slow : 0, .amount = failover};
 }
 
-bool cell_may_be_slow(const struct cell *cell)
+bool result_may_be_slow(const struct trial_result *result)
 {
-    return cell->counts != NULL
-           && cell->counts[SYMPTOM_SLOW].touched > cell->counts[SYMPTOM_SLOW].failing;
+    return result->counts != NULL
+           && result->counts[SYMPTOM_SLOW].touched > result->counts[SYMPTOM_SLOW].failing;
 }
