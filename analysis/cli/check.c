@@ -1,8 +1,8 @@
 /* conclave check: checks a scenario and all its variants for errors and ineffective settings. */
 #include "analysis/runner/check.h"
 #include "analysis/cli/requests.h"
+#include "analysis/suite/files.h"
 #include "analysis/suite/suite.h"
-#include "analysis/suite/suite_files.h"
 
 static enum exit_status run(struct cli *cli)
 {

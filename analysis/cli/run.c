@@ -4,9 +4,9 @@
 
 #include "analysis/base/output.h"
 #include "analysis/cli/requests.h"
+#include "analysis/suite/files.h"
 #include "analysis/suite/run.h"
 #include "analysis/suite/suite.h"
-#include "analysis/suite/suite_files.h"
 #include "analysis/variants/table.h"
 #include "scenarios/language/text/limits.h"
 

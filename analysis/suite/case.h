@@ -2,8 +2,8 @@
 #ifndef CONCLAVE_SUITE_CASE_H
 #define CONCLAVE_SUITE_CASE_H
 
+#include "analysis/suite/report.h"
 #include "analysis/suite/series.h"
-#include "analysis/suite/suite_report.h"
 
 /* The case is that of the first scenario, and has the others as its variants. Call it after
  * series_explain(). `is_brief`: see struct verdict_input. */

@@ -7,7 +7,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/problems/misconfiguration.h"
 #include "analysis/runner/shipped.h"
-#include "analysis/suite/suite_report.h"
+#include "analysis/suite/report.h"
 #include "scenarios/language/read/assumed.h"
 #include "scenarios/language/read/extends.h"
 #include "scenarios/language/read/objectives.h"

@@ -4,9 +4,9 @@
 
 #include "analysis/base/text.h"
 #include "analysis/runner/check.h"
+#include "analysis/suite/report.h"
 #include "analysis/suite/run.h"
 #include "analysis/suite/series.h"
-#include "analysis/suite/suite_report.h"
 
 struct suite {
     const struct run_request *run; /* one of these two is NULL */

@@ -8,9 +8,9 @@
 #include "analysis/runner/next.h"
 #include "analysis/runner/stored_repeat.h"
 #include "analysis/runner/warnings.h"
+#include "analysis/suite/files.h"
 #include "analysis/suite/seeds.h"
-#include "analysis/suite/suite_files.h"
-#include "analysis/suite/suite_text.h"
+#include "analysis/suite/text.h"
 #include "scenarios/language/read/variants.h"
 
 #define NAME_WIDTH_MAX 58 /* a longer file does not push the other results to the right */

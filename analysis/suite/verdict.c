@@ -12,7 +12,7 @@
 #include "analysis/runner/sequence.h"
 #include "analysis/runner/summary/summary.h"
 #include "analysis/runner/warnings.h"
-#include "analysis/suite/suite_report.h"
+#include "analysis/suite/report.h"
 #include "scenarios/language/expression/reading.h"
 #include "scenarios/language/text/ascii.h"
 

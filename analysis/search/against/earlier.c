@@ -10,7 +10,7 @@
 #include "analysis/runner/bases.h"
 #include "analysis/search/against/partners.h"
 #include "analysis/search/against/renames.h"
-#include "analysis/suite/suite_files.h"
+#include "analysis/suite/files.h"
 #include "scenarios/language/read/input_supply.h"
 
 static const char *file_name_of(const char *path)

@@ -13,7 +13,7 @@
 #include "analysis/base/text.h"
 #include "analysis/checks/test_cases.h"
 #include "analysis/runner/warnings.h"
-#include "analysis/suite/suite_files.h"
+#include "analysis/suite/files.h"
 #include "analysis/variants/table.h"
 #include "sim/observe/metric_traits.h"
 

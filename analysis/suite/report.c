@@ -1,4 +1,4 @@
-#include "analysis/suite/suite_report.h"
+#include "analysis/suite/report.h"
 
 #include <string.h>
 

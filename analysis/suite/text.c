@@ -1,4 +1,4 @@
-#include "analysis/suite/suite_text.h"
+#include "analysis/suite/text.h"
 
 #include <string.h>
 

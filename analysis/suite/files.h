@@ -1,6 +1,6 @@
 /* Finds the scenario files of a suite. */
-#ifndef CONCLAVE_SUITE_SUITE_FILES_H
-#define CONCLAVE_SUITE_SUITE_FILES_H
+#ifndef CONCLAVE_SUITE_FILES_H
+#define CONCLAVE_SUITE_FILES_H
 
 #include "analysis/base/failure.h"
 #include "analysis/base/text_list.h"

@@ -1,8 +1,8 @@
 /* The screens of many seeds, and of several files. */
-#ifndef CONCLAVE_SUITE_SUITE_TEXT_H
-#define CONCLAVE_SUITE_SUITE_TEXT_H
+#ifndef CONCLAVE_SUITE_TEXT_H
+#define CONCLAVE_SUITE_TEXT_H
 
-#include "analysis/suite/suite_report.h"
+#include "analysis/suite/report.h"
 
 /* Prints the newest case with its checks. */
 void suite_print_case(const struct suite_report *r, struct arena *arena, FILE *out);

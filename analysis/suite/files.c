@@ -1,4 +1,4 @@
-#include "analysis/suite/suite_files.h"
+#include "analysis/suite/files.h"
 
 #include <dirent.h>
 #include <errno.h>

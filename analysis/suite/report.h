@@ -1,6 +1,6 @@
-/* What became of the scenarios of a suite, as JSON and JUnit's XML. suite_text.h has the text. */
-#ifndef CONCLAVE_SUITE_SUITE_REPORT_H
-#define CONCLAVE_SUITE_SUITE_REPORT_H
+/* What became of the scenarios of a suite, as JSON and JUnit's XML. text.h has the text. */
+#ifndef CONCLAVE_SUITE_REPORT_H
+#define CONCLAVE_SUITE_REPORT_H
 
 #include <stdint.h>
 #include <stdio.h>
