@@ -66,6 +66,12 @@ static inline double mean_of(const struct candidate *candidate, unsigned trial, 
                        &metric_infos[metric_find(metric, strlen(metric))]);
 }
 
+/* Whether so few runs have a symptom that it may be luck. */
+bool rule_is_too_rare(struct count count);
+
+/* Whether the user's goals replace the adviser's own limit on this symptom. */
+bool rule_is_accepted(const struct advice_search *search, unsigned trial, unsigned symptom);
+
 /* Whether a candidate is out if it adds the symptom. */
 bool rule_is_forbidden(const struct advice_search *search, unsigned symptom);
 

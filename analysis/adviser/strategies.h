@@ -1,5 +1,5 @@
-/* Finds the best of some candidates with few runs. Only the most promising one is measured further:
- * the check, a few runs of each trial, and a sample. The winner must also win with fresh seeds. */
+/* Finds the best of some candidates with few runs. Each strategy lists candidates for contests
+ * (contest.h). The winner must also win with fresh seeds. */
 #ifndef CONCLAVE_ADVISER_STRATEGIES_H
 #define CONCLAVE_ADVISER_STRATEGIES_H
 
@@ -30,7 +30,7 @@ bool search_steps(struct advice_search *search, struct aim aim, struct allowance
 bool search_one_more(struct advice_search *search, struct aim aim, struct allowance allowance,
                      struct candidate **best, struct failure *failure);
 
-/* undone.c: sets search->undone, after the choice. */
+/* Sets search->undone, after the choice. */
 bool search_undone(struct advice_search *search, struct failure *failure);
 
 #endif
