@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "analysis/compare/answer/verdict.h"
+#include "analysis/compare/answer/answer.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/setup.h"
 #include "analysis/variants/captions.h"
@@ -31,7 +31,7 @@ static const char *words_of_key(const void *context, const char *key)
 static const char *words_of_others(const struct names *n, const struct factor *but, uint32_t group)
 {
     struct arena *arena = &n->chart->arena;
-    const struct factors *f = &n->runs->verdict->factors;
+    const struct factors *f = &n->runs->answer->factors;
     const char *name = "";
     for (const struct factor *one = f->all; one < f->all + f->count; one++) {
         const char *value = one->values[one->of_group[group]];
@@ -51,7 +51,7 @@ static const char *name_choice(const struct names *n, uint32_t choice)
     const struct plot_run *run = runs_find(runs, groups_first_run(runs->groups, choice));
     const char *variant = runs->groups->groups[choice].name, *name = words_of_name(n, variant);
     const char *settings = "";
-    const struct factors *f = &runs->verdict->factors;
+    const struct factors *f = &runs->answer->factors;
     const struct factor *design = factors_find(f, "system");
     design = design != NULL ? design : factors_find(f, "algorithm");
     const bool has_label = names_has_label(n->chart, variant);
@@ -94,16 +94,16 @@ bool answer_tell(struct database *database, struct plot_runs *runs,
 {
     if (runs->groups->count < 2 || runs->whole != NULL || request->one_run)
         return true;
-    const struct verdict *v = runs_verdict(database, runs, failure);
+    const struct answer *v = runs_answer(database, runs, failure);
     if (v == NULL)
         return false;
     const struct names names = {chart, runs};
     struct naming naming = {&names, words_of_name, words_of_key, NULL};
     if (v->outcome.choice != GROUP_NONE)
         naming.choice = name_choice(&names, v->outcome.choice);
-    struct verdict_title title = {};
-    const bool good = verdict_title(database, runs->groups, runs->contenders, v, &naming,
-                                    &chart->arena, &title, failure);
+    struct answer_title title = {};
+    const bool good = answer_title(database, runs->groups, runs->contenders, v, &naming,
+                                   &chart->arena, &title, failure);
     chart->hidden_rates = title.rate_detail;
     if (title.is_warning)
         chart->title_warning = on_one_line(&chart->arena, title.text);
@@ -114,7 +114,7 @@ bool answer_tell(struct database *database, struct plot_runs *runs,
     return good;
 }
 
-void answer_quote(struct chart *chart, const struct verdict *v)
+void answer_quote(struct chart *chart, const struct answer *v)
 {
     if (v == NULL || v->is_advice || v->count < 2)
         return;

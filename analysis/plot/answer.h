@@ -14,7 +14,7 @@ bool answer_tell(struct database *database, struct plot_runs *runs,
                  const struct plot_request *request, struct chart *chart, struct failure *failure);
 
 /* Gives the chart the whole answer for its caption, if it prefers any variant, or finds the best
- * one untested. The command prints it; a report has it already. `verdict` can be NULL. */
-void answer_quote(struct chart *chart, const struct verdict *verdict);
+ * one untested. The command prints it; a report has it already. `answer` can be NULL. */
+void answer_quote(struct chart *chart, const struct answer *answer);
 
 #endif

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/compare/answer/answer.h"
 #include "analysis/compare/answer/marks.h"
-#include "analysis/compare/answer/verdict.h"
 #include "analysis/store/read/metrics.h"
 #include "sim/observe/metric_traits.h"
 
@@ -73,7 +73,7 @@ const char *caveats_hazard(struct chart *chart, struct caveats c)
     return NULL;
 }
 
-static bool objects_to_design(const struct verdict *v, uint32_t group)
+static bool objects_to_design(const struct answer *v, uint32_t group)
 {
     const struct outcome *o = &v->outcome;
     return o->standings[group].out == OUT_DESIGN
@@ -83,7 +83,7 @@ static bool objects_to_design(const struct verdict *v, uint32_t group)
 const char *caveats_with_design_gap(struct chart *chart, const struct plot_runs *runs,
                                     unsigned series, const char *name)
 {
-    const struct verdict *v = runs->verdict;
+    const struct answer *v = runs->answer;
     if (v == NULL || v->is_advice || *name == '\0')
         return name;
     bool objects = false, all_lack_guard = true, all_share_terms = true;

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/compare/answer/verdict.h"
+#include "analysis/compare/answer/answer.h"
 #include "analysis/store/stored_scenario.h"
 #include "analysis/variants/captions.h"
 #include "analysis/variants/guards.h"
@@ -12,8 +12,8 @@
 
 #define NAMED_MAX 5u /* more designs get only the range of their timeouts */
 
-/* A verdict takes long for many runs, and otherwise says nothing that the notes need. */
-static bool needs_verdict(const struct contenders *c)
+/* An answer takes long for many runs, and otherwise says nothing that the notes need. */
+static bool needs_answer(const struct contenders *c)
 {
     for (const struct contender *own = c->all; own < c->all + c->count; own++) {
         const bool has_other_timeout
@@ -54,11 +54,11 @@ static bool read_drawn_timeouts(struct database *database, struct plot_runs *run
     return good;
 }
 
-static bool read_verdict(struct database *database, struct plot_runs *runs, struct failure *failure)
+static bool read_answer(struct database *database, struct plot_runs *runs, struct failure *failure)
 {
-    if (!needs_verdict(runs->contenders))
+    if (!needs_answer(runs->contenders))
         return true;
-    const struct verdict *v = runs_verdict(database, runs, failure);
+    const struct answer *v = runs_answer(database, runs, failure);
     if (v == NULL)
         return false;
     for (struct plot_run *run = runs->runs; run < runs->runs + runs->count; run++) {
@@ -79,7 +79,7 @@ bool fairness_read(struct database *database, struct plot_runs *runs, struct fai
     for (size_t i = 1; i < c->count; i++)
         compares_drawn
             |= runs->groups->groups[i].drawn && c->all[i].traits.model != c->all->traits.model;
-    return read_verdict(database, runs, failure)
+    return read_answer(database, runs, failure)
            && (!compares_drawn || read_drawn_timeouts(database, runs, failure));
 }
 

@@ -2,7 +2,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/compare/answer/verdict.h"
+#include "analysis/compare/answer/answer.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/plot.h"
@@ -36,7 +36,7 @@ static double shade_of(const struct points *p, size_t at)
     const double value = p->table.rows[at].estimate;
     if (!p->has_rates)
         return value;
-    return fmax(value, rate_display_floor(rates_unit(p->runs->verdict).per_day));
+    return fmax(value, rate_display_floor(rates_unit(p->runs->answer).per_day));
 }
 
 /* Writes the colour and the text of each cell. Returns the width of the widest text. */

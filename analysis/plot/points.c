@@ -3,7 +3,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/compare/answer/verdict.h"
+#include "analysis/compare/answer/answer.h"
 #include "analysis/plot/rates.h"
 #include "analysis/rate/words.h"
 #include "analysis/store/read/metrics.h"
@@ -99,9 +99,9 @@ bool points_take_rates(struct database *database, struct plot_runs *runs, struct
 {
     if (!rates_are_about(p->table.metric))
         return true;
-    if (runs_verdict(database, runs, failure) == NULL)
+    if (runs_answer(database, runs, failure) == NULL)
         return false;
-    for (size_t i = 0; i < p->table.count && rates_exist(runs->verdict); i++)
+    for (size_t i = 0; i < p->table.count && rates_exist(runs->answer); i++)
         p->has_rates |= rates_find(runs, &p->caveats[i]) != NULL;
     for (size_t i = 0; i < p->table.count && p->has_rates; i++) {
         struct table_row *row = &p->table.rows[i];
@@ -120,7 +120,7 @@ bool points_take_rates(struct database *database, struct plot_runs *runs, struct
 
 struct phrase points_rate_text(const struct points *p, size_t at)
 {
-    return rate_cell(rates_find(p->runs, &p->caveats[at]), rates_unit(p->runs->verdict));
+    return rate_cell(rates_find(p->runs, &p->caveats[at]), rates_unit(p->runs->answer));
 }
 
 struct phrase points_caption(const struct points *p)
@@ -156,7 +156,7 @@ struct limit points_limit(const struct points *p, size_t at)
         return (struct limit){.value = NAN};
     const double seconds_per_run = c->simulated / (c->runs - c->ended_early);
     const double scale = worst->per > 0 ? seconds_per_run / worst->per : 1;
-    /* The verdict is that of all runs of a group, which a plot can divide by drawn settings. */
+    /* The answer is that of all runs of a group, which a plot can divide by drawn settings. */
     const bool is_part = c->runs < p->runs->groups->groups[c->run->group].runs;
     return (struct limit){worst->limit * scale, worst->text,
                           is_part ? OBJECTIVE_NOT_TESTED : worst->result};

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "analysis/compare/answer/verdict.h"
+#include "analysis/compare/answer/answer.h"
 #include "analysis/plot/colours.h"
 #include "analysis/rate/words.h"
 
@@ -11,7 +11,7 @@ bool rates_are_about(const struct metric_info *metric)
     return strcmp(metric->name, "false_failovers") == 0;
 }
 
-bool rates_exist(const struct verdict *v)
+bool rates_exist(const struct answer *v)
 {
     for (uint32_t i = 0; i < v->count; i++)
         if (rate_has_value(&v->facts[i].rate) && !v->facts[i].rate.is_undisturbed)
@@ -23,16 +23,16 @@ const struct rate *rates_find(const struct plot_runs *runs, const struct caveats
 {
     if (c->runs == 0 || caveats_never_led(*c) || c->runs < runs->groups->groups[c->run->group].runs)
         return NULL;
-    const struct rate *rate = &runs->verdict->facts[c->run->group].rate;
+    const struct rate *rate = &runs->answer->facts[c->run->group].rate;
     return rate_has_value(rate) ? rate : NULL;
 }
 
-struct rate_limit rates_unit(const struct verdict *v)
+struct rate_limit rates_unit(const struct answer *v)
 {
     return v->checks.objectives[0].rate_limit;
 }
 
-double rates_common_limit(const struct verdict *v)
+double rates_common_limit(const struct answer *v)
 {
     for (uint32_t i = 1; i < v->count; i++)
         if (v->checks.objectives[i].rate_limit.per_day != rates_unit(v).per_day)
@@ -40,7 +40,7 @@ double rates_common_limit(const struct verdict *v)
     return rates_unit(v).per_day;
 }
 
-bool rates_have_number(const struct verdict *v, const struct rate *rate)
+bool rates_have_number(const struct answer *v, const struct rate *rate)
 {
     return rate != NULL && rate_has_hits(rate) && !rate_is_below_display(rate, rates_unit(v));
 }

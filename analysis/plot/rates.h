@@ -12,16 +12,16 @@
 
 bool rates_are_about(const struct metric_info *metric);
 /* Whether some variant has an estimate, and something can disturb it. */
-bool rates_exist(const struct verdict *verdict);
+bool rates_exist(const struct answer *answer);
 /* The rate of the variant with these runs. NULL if it has none, or if they are only some of its
  * runs. */
 const struct rate *rates_find(const struct plot_runs *runs, const struct caveats *caveats);
 /* The limit that gives all rates their unit, as in the tables. */
-struct rate_limit rates_unit(const struct verdict *verdict);
+struct rate_limit rates_unit(const struct answer *answer);
 /* 0 if the variants have different limits. */
-double rates_common_limit(const struct verdict *verdict);
+double rates_common_limit(const struct answer *answer);
 /* Whether the tables give its value, and not "<1/year" or "none found". */
-bool rates_have_number(const struct verdict *verdict, const struct rate *rate);
+bool rates_have_number(const struct answer *answer, const struct rate *rate);
 
 /* Every plot that shows rates calls this. */
 void rates_note(struct chart *chart);

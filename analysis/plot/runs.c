@@ -8,7 +8,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/file_names.h"
 #include "analysis/base/memory.h"
-#include "analysis/compare/answer/verdict.h"
+#include "analysis/compare/answer/answer.h"
 #include "analysis/plot/colours.h"
 #include "analysis/store/read/metrics.h"
 #include "analysis/store/read/runs.h"
@@ -195,7 +195,7 @@ void runs_copy(const struct plot_runs *from, const char *const *variants, struct
                                .untested = from->untested,
                                .groups = from->groups,
                                .contenders = from->contenders,
-                               .verdict = from->verdict};
+                               .answer = from->answer};
     for (const struct plot_run *run = from->runs; run < from->runs + from->count; run++)
         if (variants == NULL || is_among(from->groups->groups[run->group].name, variants))
             runs->runs[runs->count++] = *run;
@@ -206,20 +206,20 @@ const struct objective_verdicts *runs_objectives(struct database *database,
                                                  const struct plot_runs *runs, struct arena *arena,
                                                  struct failure *failure)
 {
-    return runs->verdict != NULL ? runs->verdict->checks.objectives
-                                 : objectives_read(database, runs->groups, arena, failure);
+    return runs->answer != NULL ? runs->answer->checks.objectives
+                                : objectives_read(database, runs->groups, arena, failure);
 }
 
-const struct verdict *runs_verdict(struct database *database, struct plot_runs *runs,
-                                   struct failure *failure)
+const struct answer *runs_answer(struct database *database, struct plot_runs *runs,
+                                 struct failure *failure)
 {
-    if (runs->verdict != NULL)
-        return runs->verdict;
-    struct verdict *verdict = arena_array(&runs->arena, 1, sizeof *verdict);
-    if (verdict_judge(database, runs->groups, runs->contenders, &(struct verdict_question){0},
-                      &runs->arena, verdict, failure))
-        runs->verdict = verdict;
-    return runs->verdict;
+    if (runs->answer != NULL)
+        return runs->answer;
+    struct answer *answer = arena_array(&runs->arena, 1, sizeof *answer);
+    if (answer_judge(database, runs->groups, runs->contenders, &(struct answer_question){0},
+                     &runs->arena, answer, failure))
+        runs->answer = answer;
+    return runs->answer;
 }
 
 /* As in `compare`, split brain is an overlap of leaders, and late writes have their own name. */

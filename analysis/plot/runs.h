@@ -12,7 +12,7 @@
 #include "analysis/variants/factors.h"
 #include "scenarios/language/text/arena.h"
 
-struct verdict;
+struct answer;
 
 struct plot_parameter {
     const char *key, *value; /* "raft.election_timeout", "150ms..300ms" */
@@ -60,7 +60,7 @@ struct plot_runs {
     struct untested untested;            /* of all runs */
     const struct run_groups *groups;     /* borrowed */
     const struct contenders *contenders; /* borrowed; NULL in a plot of one run */
-    const struct verdict *verdict;       /* of the contenders, or NULL; see runs_verdict() */
+    const struct answer *answer;         /* of the contenders, or NULL; see runs_answer() */
     struct plot_runs *whole; /* all runs of the database if these are only some; or NULL */
     struct arena arena;      /* holds everything but `runs` */
 };
@@ -84,8 +84,8 @@ const struct objective_verdicts *runs_objectives(struct database *database,
                                                  struct failure *failure);
 
 /* Unless the runs have it, it is read into their arena. NULL: *failure says why. */
-const struct verdict *runs_verdict(struct database *database, struct plot_runs *runs,
-                                   struct failure *failure);
+const struct answer *runs_answer(struct database *database, struct plot_runs *runs,
+                                 struct failure *failure);
 
 /* Sets what the runs did not test. After runs_find_writers(), that needs no query.
  * False: *failure says why. */

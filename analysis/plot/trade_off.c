@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/compare/answer/verdict.h"
+#include "analysis/compare/answer/answer.h"
 #include "analysis/plot/answer.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/legend.h"
@@ -22,7 +22,7 @@
 struct point {
     const struct table_row *x, *y;
     struct caveats caveats;
-    bool is_chosen, is_tied; /* by the verdict */
+    bool is_chosen, is_tied; /* by the answer */
     bool is_below_axis;      /* its rate is */
     const char *low_rate; /* as in struct scatter_point */
 };
@@ -211,8 +211,8 @@ static void add_signs(const struct trade *t, const struct scatter *s, struct cha
 static bool find_points(struct database *database, struct trade *t, struct chart *chart,
                         struct failure *failure)
 {
-    const struct verdict *v = NULL;
-    if (t->runs->whole == NULL && (v = runs_verdict(database, t->runs, failure)) == NULL)
+    const struct answer *v = NULL;
+    if (t->runs->whole == NULL && (v = runs_answer(database, t->runs, failure)) == NULL)
         return false;
     answer_quote(chart, v);
     t->points = arena_array(&chart->arena, t->count, sizeof *t->points);
@@ -222,7 +222,7 @@ static bool find_points(struct database *database, struct trade *t, struct chart
                             .caveats = caveats_of_series(t->runs, i)};
         const struct points *rates = t->ys->has_rates ? t->ys : t->xs;
         if (rates->has_rates && is_drawn(p)
-            && !rates_have_number(t->runs->verdict, rates_find(t->runs, &p->caveats)))
+            && !rates_have_number(t->runs->answer, rates_find(t->runs, &p->caveats)))
             p->low_rate = chart_words(chart, "%s", points_rate_text(rates, i).text);
         const uint32_t group = p->caveats.run->group;
         if (v == NULL || group == GROUP_NONE)
@@ -258,7 +258,7 @@ static bool has_outliers(const struct trade *t, const struct table *table, bool 
 static struct scale scale_with_limit(const struct trade *t, const struct points *rates,
                                      struct chart *chart)
 {
-    const struct verdict *v = t->runs->verdict;
+    const struct answer *v = t->runs->answer;
     struct extent e = {};
     extent_add(&e, rates_unit(v).per_day, NAN, NAN);
     for (unsigned i = 0; i < t->count; i++)
@@ -327,7 +327,7 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
     find_low_points(t, chart);
     s.x = scale_of(t, OVERLAY_X, chart);
     s.y = scale_of(t, OVERLAY_Y, chart);
-    const struct verdict *v = t->runs->verdict;
+    const struct answer *v = t->runs->answer;
     s.has_stars = v != NULL && v->outcome.choice == GROUP_NONE;
     s.choice = s.has_stars ? "best of those that pass" : "choice";
     s.rate_limit = t->xs->has_rates || t->ys->has_rates ? rates_common_limit(v) : 0;
@@ -392,7 +392,7 @@ static bool tell_nothing(const struct points *p)
     size_t estimated = 0, numbers = 0;
     for (size_t i = 0; i < t->count; i++) {
         estimated += t->rows[i].count > 0;
-        numbers += rates_have_number(p->runs->verdict, rates_find(p->runs, &p->caveats[i]));
+        numbers += rates_have_number(p->runs->answer, rates_find(p->runs, &p->caveats[i]));
     }
     return numbers == 0 || 2 * estimated <= t->count;
 }

@@ -221,7 +221,7 @@ static void write_version_note(const struct report *r)
 
 bool report_alerts(struct report *r)
 {
-    if (r->verdict->study.kind == STUDY_OF_ELECTION)
+    if (r->answer->study.kind == STUDY_OF_ELECTION)
         return true;
     struct grid g = {.arena = &r->arena, .alignment = "lll", .heading_count = 1};
     GRID_ROW(&g, "alert", "state", "variants that raise it");

@@ -4,7 +4,7 @@
 
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
-#include "analysis/compare/answer/verdict.h"
+#include "analysis/compare/answer/answer.h"
 #include "analysis/problems/problem_checks.h"
 #include "analysis/report/report.h"
 #include "analysis/runner/load_stored.h"
@@ -93,7 +93,7 @@ static void write_headlines(struct report *r, const struct headlines *h)
 /* The whole answer of `tune` has many paragraphs, so it follows the table. */
 static void write_lead(struct report *r, const struct overview *o)
 {
-    const struct verdict *v = o->verdict;
+    const struct answer *v = o->answer;
     if (v->is_advice) {
         report_element(r->out, "<p class=\"lead\">", v->advice_headline, ".</p>\n");
         return;
@@ -108,9 +108,9 @@ static void write_lead(struct report *r, const struct overview *o)
 static bool has_false_failovers(const struct report *r)
 {
     for (uint32_t i = 0; i < r->groups.count; i++)
-        if (r->verdict->facts[i].shows_rate || r->sums[i].false_failovers.runs > 0)
+        if (r->answer->facts[i].shows_rate || r->sums[i].false_failovers.runs > 0)
             return true;
-    return r->verdict->has_rates;
+    return r->answer->has_rates;
 }
 
 static bool has_split_brain(const struct report *r)
@@ -140,7 +140,7 @@ static void write_terms(struct report *r)
 /* The plot stands between the answer and the notes, so the gravest ones are announced above it. */
 static void write_doubt(struct report *r, bool has_table)
 {
-    const struct verdict *v = r->verdict;
+    const struct answer *v = r->answer;
     const char *doubt = NULL;
     if (!has_table)
         doubt = v->untested;
@@ -153,7 +153,7 @@ static void write_doubt(struct report *r, bool has_table)
 }
 
 /* The advice of `tune` has settings that its headline and the table lack. */
-static void write_advice(struct report *r, const struct verdict *v)
+static void write_advice(struct report *r, const struct answer *v)
 {
     report_section(r, "Settings to change", true);
     for (const char *rest = v->sentence; *rest != '\0';)
@@ -164,7 +164,7 @@ static void write_advice(struct report *r, const struct verdict *v)
 #define ROWS_PER_ALGORITHM 3u /* at least, as far as the report has room */
 
 /* All variants, the best first. Those that pass their checks are better than all others. */
-static const uint32_t *variants_by_merit(struct report *r, const struct verdict *v)
+static const uint32_t *variants_by_merit(struct report *r, const struct answer *v)
 {
     const uint32_t count = r->groups.count;
     uint32_t *by_rank = arena_array(&r->arena, count, sizeof *by_rank);
@@ -191,7 +191,7 @@ static uint32_t count_same_algorithm(const struct run_groups *g, const uint32_t 
 
 /* Of too many variants, keeps the first one, the one with the worst run, the best ones of each
  * algorithm, and then the best of the rest. */
-static void choose_variants(struct report *r, const struct verdict *v)
+static void choose_variants(struct report *r, const struct answer *v)
 {
     const uint32_t count = r->groups.count;
     if (count <= REPORT_VARIANTS_MAX)
@@ -284,12 +284,12 @@ static bool key_is_of_first_table(const struct overview *o)
 static void write_table(struct report *r, const struct overview *whole)
 {
     struct overview o = *whole;
-    struct verdict shown = *o.verdict;
-    o.verdict = &shown;
+    struct answer shown = *o.answer;
+    o.answer = &shown;
     shown.is_minor[CAVEAT_MISSED] = false; /* write_doubt() refers to it */
     bool can_shrink = overview_has_series_columns(&o);
     while (can_shrink && shown.grid.value_count > TABLE_ROWS_MAX)
-        can_shrink = verdict_fix_factor(&shown, &r->groups, &r->arena);
+        can_shrink = answer_fix_factor(&shown, &r->groups, &r->arena);
     if (is_long_list(whole)) {
         o.row_count = 0;
         for (uint32_t i = 0; i < r->groups.count; i++)
@@ -313,7 +313,7 @@ static void write_table(struct report *r, const struct overview *whole)
  * the worst problem. The others have theirs in their details. */
 static void write_player_of_grid(struct report *r)
 {
-    const uint32_t choice = r->verdict->outcome.choice;
+    const uint32_t choice = r->answer->outcome.choice;
     const uint32_t variant = choice != GROUP_NONE ? choice : report_worst_variant(r);
     const char *button = report_play_button(r, variant);
     if (button != NULL)
@@ -323,15 +323,15 @@ static void write_player_of_grid(struct report *r)
 
 bool report_judge(struct report *r)
 {
-    struct verdict *v = arena_array(&r->arena, 1, sizeof *v);
-    if (!verdict_judge(r->database, &r->groups, &r->source->contenders,
-                       &(struct verdict_question){.view = r->view}, &r->arena, v, r->failure))
+    struct answer *v = arena_array(&r->arena, 1, sizeof *v);
+    if (!answer_judge(r->database, &r->groups, &r->source->contenders,
+                      &(struct answer_question){.view = r->view}, &r->arena, v, r->failure))
         return false;
     r->problems = v->problems;
     r->sums = v->sums;
     r->checks = &v->checks;
-    r->verdict = v;
-    r->source->runs.verdict = v;
+    r->answer = v;
+    r->source->runs.answer = v;
     if (!election_causes_read(r->database, &v->ends.complete, &r->arena, &r->causes, r->failure))
         return false;
     choose_variants(r, v);
@@ -340,7 +340,7 @@ bool report_judge(struct report *r)
 
 bool report_answer(struct report *r)
 {
-    const struct verdict *v = r->verdict;
+    const struct answer *v = r->answer;
     struct overview o;
     if (!overview_read(r->database, &r->groups, v, (struct text_list){0}, NULL, &r->arena, &o,
                        r->failure))

@@ -32,8 +32,8 @@ static void add_row(struct report *r, struct grid *g, const struct checked_expec
     GRID_CELL(g, .row_kind = good ? "pass" : "alert",
               .markup = arena_format(&r->arena, "%s<code>%s</code>", sometimes ? "sometimes: " : "",
                                      report_text(r, e->all.text)));
-    const char *verdict = good ? "<strong>PASS</strong>" : "<strong>FAIL</strong>";
-    GRID_CELL(g, .markup = e->all.result == CHECK_SKIPPED ? "<strong>SKIP</strong>" : verdict);
+    const char *answer = good ? "<strong>PASS</strong>" : "<strong>FAIL</strong>";
+    GRID_CELL(g, .markup = e->all.result == CHECK_SKIPPED ? "<strong>SKIP</strong>" : answer);
     struct builder b;
     FILE *out = builder_open(&b, &r->arena);
     if (sometimes)

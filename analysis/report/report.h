@@ -33,7 +33,7 @@ struct report {
     const struct plot_source *shown_source;
     const struct problem_sums *sums; /* as `problems` */
     const struct problems *problems; /* of each of these variants; report_judge() reads them */
-    const struct verdict *verdict;   /* about all variants, also those that are not shown */
+    const struct answer *answer;     /* about all variants, also those that are not shown */
     const struct checks *checks;     /* report_judge() reads them */
     /* report_judge() chooses the variants that the page shows: `shown` has a place for each group,
      * or is NULL for all of them. `causes` has a row for each chosen one. */
@@ -63,7 +63,7 @@ const char *report_missing_algorithm(const struct report *r, int64_t id);
 
 /* ---- Sections of the page, in order. False: report->failure or report->arena has failed. ----- */
 
-/* Writes nothing: finds the verdict, and chooses the variants to show. */
+/* Writes nothing: finds the answer, and chooses the variants to show. */
 bool report_judge(struct report *report);
 bool report_answer(struct report *report); /* the first screen, and the settings to change */
 /* A part of the answer: what `plot` draws without options. */

@@ -23,7 +23,7 @@ struct column_tables {
     struct table of[COLUMN_COUNT];
     bool replaced[COLUMN_COUNT];     /* by a better metric that the runs have */
     const struct problems *problems; /* of each variant; borrowed */
-    const struct entrant *entrants;  /* the verdict's */
+    const struct entrant *entrants;  /* the answer's */
     const bool *stars[COLUMN_COUNT];
     uint32_t *places;   /* of each shown variant among all, as in `entrants` and `stars` */
     uint64_t *untested; /* the runs of each variant that skipped something; in the report's arena */
@@ -102,7 +102,7 @@ static void count_untested(struct report *r, struct column_tables *tables)
 static uint32_t *find_places(struct report *r)
 {
     uint32_t *places = arena_array(&r->arena, r->groups.count, sizeof *places);
-    const struct run_groups *all = &r->verdict->ends.complete;
+    const struct run_groups *all = &r->answer->ends.complete;
     for (uint32_t i = 0; i < r->groups.count; i++)
         for (uint32_t place = 0; place < all->count; place++)
             if (strcmp(all->groups[place].name, r->groups.groups[i].name) == 0)
@@ -127,10 +127,10 @@ static bool read_stars(struct report *r, struct column_tables *tables, size_t co
 {
     struct table whole = {0};
     const bool shows_all = r->shown == NULL;
-    const bool good = shows_all || read_column(r, &r->verdict->ends.complete, column, &whole);
+    const bool good = shows_all || read_column(r, &r->answer->ends.complete, column, &whole);
     if (good)
         tables->stars[column]
-            = verdict_stars(&r->arena, r->verdict, shows_all ? &tables->of[column] : &whole);
+            = answer_stars(&r->arena, r->answer, shows_all ? &tables->of[column] : &whole);
     table_free(&whole);
     return good;
 }
@@ -139,7 +139,7 @@ static bool read_stars(struct report *r, struct column_tables *tables, size_t co
 static bool columns_read(struct report *r, struct column_tables *tables)
 {
     *tables = (struct column_tables){
-        .problems = r->problems, .entrants = r->verdict->entrants, .places = find_places(r)};
+        .problems = r->problems, .entrants = r->answer->entrants, .places = find_places(r)};
     struct early_ends ends;
     count_untested(r, tables);
     bool good = early_ends_read(r->database, &r->groups, &r->arena, &ends, r->failure);

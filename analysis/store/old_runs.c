@@ -21,14 +21,14 @@
 #define LINE_SHOWN 100 /* bytes */
 
 /* The first row of a query. All cells are empty if there is none. */
-struct answer {
+struct reply {
     bool found;
     const char *texts[CELLS_MAX];
     int64_t numbers[CELLS_MAX];
 };
 
 /* `format` is for sqlite3_mprintf(). */
-static bool ask(const struct old_runs *old, struct answer *answer, const char *format, ...)
+static bool ask(const struct old_runs *old, struct reply *answer, const char *format, ...)
 {
     va_list arguments;
     va_start(arguments, format);
@@ -37,7 +37,7 @@ static bool ask(const struct old_runs *old, struct answer *answer, const char *f
     sqlite3_stmt *row = NULL;
     const bool prepared = sqlite3_prepare_v2(old->db, sql, -1, &row, NULL) == SQLITE_OK;
     sqlite3_free(sql);
-    *answer = (struct answer){.found = prepared && sqlite3_step(row) == SQLITE_ROW};
+    *answer = (struct reply){.found = prepared && sqlite3_step(row) == SQLITE_ROW};
     for (int i = 0; i < CELLS_MAX; i++) {
         const bool is_there = answer->found && i < sqlite3_column_count(row);
         const char *text = is_there ? (const char *) sqlite3_column_text(row, i) : NULL;
@@ -216,7 +216,7 @@ static const char *difference_words(struct arena *arena, const char *stored,
 static bool describe(const struct old_runs *old, const char *condition, int64_t *count,
                      const char **words)
 {
-    struct answer all, shown, titles;
+    struct reply all, shown, titles;
     if (!ask(old, &all,
              "SELECT count(*), min(seed), max(seed), group_concat(DISTINCT version),"
              " count(DISTINCT variant) FROM run WHERE %s",
@@ -282,7 +282,7 @@ static const struct scenario *present_scenario(const struct sweep_scope *scope, 
  * because it can tell two clusters apart. */
 static bool find_stranger(const struct old_runs *old, const char *condition, const char **words)
 {
-    struct answer schema, run;
+    struct reply schema, run;
     *words = NULL;
     const char *texts = own_texts(old);
     if (!ask(old, &run,
@@ -315,7 +315,7 @@ static bool find_stranger(const struct old_runs *old, const char *condition, con
 /* The same for the runs that a replacement keeps, which must also have the same inputs. */
 static bool find_obstacle(const struct old_runs *old, const char **words)
 {
-    struct answer schema;
+    struct reply schema;
     const char *changed = NULL;
     if (!find_stranger(old, out_of_scope(old), words) || !ask(old, &schema, "PRAGMA user_version"))
         return false;
@@ -331,7 +331,7 @@ static bool find_obstacle(const struct old_runs *old, const char **words)
 /* No option lets a sweep delete observed runs, or those of another scenario. */
 static bool are_of_this_scenario(const struct old_runs *old)
 {
-    struct answer other, observed;
+    struct reply other, observed;
     if (!ask(old, &other, "SELECT scenario FROM run WHERE NOT ifnull(scenario IN (%s), 0) LIMIT 1",
              own_titles(old))
         || !ask(old, &observed, IS_OBSERVED_SQL))
@@ -368,7 +368,7 @@ static bool plans_other_variants(const struct old_runs *old, bool *has_others)
 static bool others_are_complete(const struct old_runs *old)
 {
     const struct sweep_scope *scope = old->scope;
-    struct answer schema, replaced, kept;
+    struct reply schema, replaced, kept;
     struct sweep_plan plan = {0};
     int64_t offset;
     if (!ask(old, &schema, "PRAGMA user_version") || !numbering_read(old->db, &offset)
@@ -443,7 +443,7 @@ static bool advise_replacement(const struct old_runs *old, const char **advice)
 
 bool old_runs_allow_more(const struct old_runs *old, bool resume)
 {
-    struct answer runs;
+    struct reply runs;
     const char *stranger, *advice;
     if (!ask(old, &runs, "SELECT count(*) FROM run") || !find_stranger(old, ALL, &stranger))
         return false;
@@ -483,7 +483,7 @@ bool old_runs_allow_replacement(const struct old_runs *old, struct replacement *
 
 bool old_runs_have_kept(const struct old_runs *old, int64_t offset, bool *has_kept)
 {
-    struct answer run;
+    struct reply run;
     const bool good = ask(old, &run, "SELECT 1 FROM run WHERE id <= %lld AND %s LIMIT 1",
                           (long long) offset, in_scope(old));
     *has_kept = run.found;
@@ -493,7 +493,7 @@ bool old_runs_have_kept(const struct old_runs *old, int64_t offset, bool *has_ke
 /* The trigger of `run` deletes the rows of each run. */
 bool old_runs_delete(const struct old_runs *old)
 {
-    struct answer left;
+    struct reply left;
     const char *condition = in_scope(old);
     if (old->scope->variants.count > 0 && !places_keep(old->db, old->scope, condition))
         return false;

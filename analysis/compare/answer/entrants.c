@@ -138,7 +138,7 @@ static enum open_transport open_transport_of(const struct traits *t)
 }
 
 /* In a study of one election, no leader is lost, so neither timeouts nor guards matter. */
-static struct entrant entrant_of(const struct verdict *v, const struct contenders *all,
+static struct entrant entrant_of(const struct answer *v, const struct contenders *all,
                                  uint32_t group)
 {
     const struct contender *c = &all->all[group];
@@ -177,7 +177,7 @@ static struct entrant entrant_of(const struct verdict *v, const struct contender
 }
 
 void entrants_gather(struct arena *arena, const struct run_groups *groups,
-                     const struct contenders *all, struct verdict *v)
+                     const struct contenders *all, struct answer *v)
 {
     struct entrant *entrants = arena_array(arena, groups->count, sizeof *entrants);
     struct sorting s = {groups, all->all, .factors = &v->factors};

@@ -56,7 +56,7 @@ static struct variant_facts facts_of(const struct contender *c)
 }
 
 /* Different timeouts can decide more than the algorithms do. */
-static bool hides_timeouts(const struct verdict *v, const struct contenders *all)
+static bool hides_timeouts(const struct answer *v, const struct contenders *all)
 {
     const bool uses_failure_timeout = all_have_failure_timeout(all);
     const struct variant_facts *facts = v->facts;
@@ -69,7 +69,7 @@ static bool hides_timeouts(const struct verdict *v, const struct contenders *all
     return differ && !are_named;
 }
 
-static void sum_up_facts(struct verdict *v, size_t count)
+static void sum_up_facts(struct answer *v, size_t count)
 {
     bool loses_writes = false, all_count_losses = true;
     for (size_t i = 0; i < count; i++) {
@@ -108,7 +108,7 @@ static bool shows_late_writes(const struct variant_facts *facts, size_t count, s
     return false;
 }
 
-void facts_gather(struct arena *arena, const struct contenders *all, struct verdict *v)
+void facts_gather(struct arena *arena, const struct contenders *all, struct answer *v)
 {
     const size_t count = all->count;
     struct problems *problems = arena_array(arena, count, sizeof *problems);
@@ -136,7 +136,7 @@ void facts_gather(struct arena *arena, const struct contenders *all, struct verd
     sum_up_facts(v, count);
 }
 
-static bool ranks_before(const struct verdict *v, const struct table *t, uint32_t a, uint32_t b)
+static bool ranks_before(const struct answer *v, const struct table *t, uint32_t a, uint32_t b)
 {
     const enum exclusion of_a = v->outcome.standings[a].out, of_b = v->outcome.standings[b].out;
     const double x = t->rows[a].estimate, y = t->rows[b].estimate;
@@ -147,14 +147,14 @@ static bool ranks_before(const struct verdict *v, const struct table *t, uint32_
     return a < b;
 }
 
-void facts_rank(struct verdict *v, const struct table *t)
+void facts_rank(struct answer *v, const struct table *t)
 {
     for (uint32_t i = 0; i < v->count; i++)
         for (uint32_t k = 0; k < i; k++)
             v->facts[ranks_before(v, t, k, i) ? i : k].rank++;
 }
 
-bool facts_show_no_outage(const struct verdict *v, const struct table *t, uint32_t group)
+bool facts_show_no_outage(const struct answer *v, const struct table *t, uint32_t group)
 {
     const bool lacks_value = t->rows[group].runs > 0 && t->rows[group].count == 0;
     const bool is_observed
@@ -164,8 +164,8 @@ bool facts_show_no_outage(const struct verdict *v, const struct table *t, uint32
     return metric_is_outage(t->metric) && lacks_value && is_observed && had_leader;
 }
 
-uint64_t verdict_runs_without_effect(const struct verdict *v, const struct run_groups *groups,
-                                     uint32_t group)
+uint64_t answer_runs_without_effect(const struct answer *v, const struct run_groups *groups,
+                                    uint32_t group)
 {
     const struct variant_facts *facts = &v->facts[group];
     const uint64_t runs = groups->groups[group].runs;
@@ -174,7 +174,7 @@ uint64_t verdict_runs_without_effect(const struct verdict *v, const struct run_g
     return facts->idle_runs > facts->missed ? facts->idle_runs : facts->missed;
 }
 
-bool verdict_lacks_downtime(const struct verdict *v, uint32_t count)
+bool answer_lacks_downtime(const struct answer *v, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
         if (problem_sums_lack_downtime(&v->sums[i]))
@@ -182,7 +182,7 @@ bool verdict_lacks_downtime(const struct verdict *v, uint32_t count)
     return false;
 }
 
-bool verdict_has_old_runs(const struct verdict *v, uint32_t count)
+bool answer_has_old_runs(const struct answer *v, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
         if (v->sums[i].runs == 0)
@@ -190,14 +190,14 @@ bool verdict_has_old_runs(const struct verdict *v, uint32_t count)
     return false;
 }
 
-const char *facts_outage_metric(const struct verdict *v, uint32_t count)
+const char *facts_outage_metric(const struct answer *v, uint32_t count)
 {
-    if (verdict_has_old_runs(v, count))
+    if (answer_has_old_runs(v, count))
         return "availability";
     return v->shows_write_outage ? "write_outage.total" : "downtime.total";
 }
 
-bool verdict_hides_lost_writes(const struct verdict *v, uint32_t count, uint32_t group)
+bool answer_hides_lost_writes(const struct answer *v, uint32_t count, uint32_t group)
 {
     if (v->facts[group].counts_lost_writes
         || problems_have(&v->problems[group], PROBLEM_LOST_WRITES))
@@ -209,7 +209,7 @@ bool verdict_hides_lost_writes(const struct verdict *v, uint32_t count, uint32_t
     return false;
 }
 
-struct text_list verdict_costs(const struct verdict *v)
+struct text_list answer_costs(const struct answer *v)
 {
     const bool is_of_failures = v->study.kind == STUDY_OF_MESSAGES && curves_are_named(&v->grid);
     if (is_of_failures)

@@ -252,7 +252,7 @@ static struct headline line_of(const struct grid_cells *g, const char *label, co
     return line;
 }
 
-static const char *no_split_brain(const struct verdict *v, uint32_t count)
+static const char *no_split_brain(const struct answer *v, uint32_t count)
 {
     uint32_t hidden = 0;
     for (uint32_t i = 0; i < count; i++)
@@ -263,7 +263,7 @@ static const char *no_split_brain(const struct verdict *v, uint32_t count)
 }
 
 /* Only the title of a plot has a line for a mark without a label. */
-static const char *label_of(struct arena *arena, const struct verdict *v, enum failure_mark mark)
+static const char *label_of(struct arena *arena, const struct answer *v, enum failure_mark mark)
 {
     if (mark_words[mark].label != NULL)
         return mark_words[mark].label;
@@ -271,7 +271,7 @@ static const char *label_of(struct arena *arena, const struct verdict *v, enum f
     return arena_format(arena, "%c%s", toupper((unsigned char) *words), words + 1);
 }
 
-static struct headline failure_line(const struct grid_cells *g, const struct verdict *v,
+static struct headline failure_line(const struct grid_cells *g, const struct answer *v,
                                     enum failure_mark mark)
 {
     bool *marked = arena_array(g->arena, g->count, sizeof *marked);
@@ -291,8 +291,8 @@ static bool is_condition_of(const struct factor *factor, const struct factor *al
     return !entrants_differ_by(factor) || factor == also;
 }
 
-/* `also` counts as a condition, and can be NULL. The result borrows from the verdict. */
-static struct grid_cells cells_of(struct arena *arena, const struct verdict *v,
+/* `also` counts as a condition, and can be NULL. The result borrows from the answer. */
+static struct grid_cells cells_of(struct arena *arena, const struct answer *v,
                                   const struct factor *also)
 {
     const struct factors *factors = &v->factors;
@@ -317,7 +317,7 @@ static struct grid_cells cells_of(struct arena *arena, const struct verdict *v,
     return g;
 }
 
-const char *headlines_of_stars(struct arena *arena, const struct verdict *v,
+const char *headlines_of_stars(struct arena *arena, const struct answer *v,
                                const struct naming *naming)
 {
     struct grid_cells g = cells_of(arena, v, NULL);
@@ -329,7 +329,7 @@ const char *headlines_of_stars(struct arena *arena, const struct verdict *v,
     return line.count > 0 ? headline_joined(arena, &line) : NULL;
 }
 
-struct headlines headlines_find(struct arena *arena, const struct verdict *v)
+struct headlines headlines_find(struct arena *arena, const struct answer *v)
 {
     const struct grid_cells g = cells_of(arena, v, factors_find(&v->factors, v->timeout_key));
     struct headlines lines = {.count = 0};
@@ -355,7 +355,7 @@ static const char *title_of(struct arena *arena, const struct headline *line)
     return text;
 }
 
-static bool shows_any_rate(const struct verdict *v)
+static bool shows_any_rate(const struct answer *v)
 {
     for (uint32_t i = 0; i < v->count; i++)
         if (v->facts[i].shows_rate)
@@ -365,7 +365,7 @@ static bool shows_any_rate(const struct verdict *v)
 
 /* Short runs miss a rate that is far too high, so counts must not stand beside estimates. NULL if
  * no estimate is too high. */
-static const char *rates_sentence(const struct grid_cells *g, const struct verdict *v)
+static const char *rates_sentence(const struct grid_cells *g, const struct answer *v)
 {
     bool *is_high = arena_array(g->arena, g->count, sizeof *is_high);
     bool *is_unknown = arena_array(g->arena, g->count, sizeof *is_unknown);
@@ -384,7 +384,7 @@ static const char *rates_sentence(const struct grid_cells *g, const struct verdi
 }
 
 /* NULL if no cell has the failure. */
-static const char *failure_sentence(const struct grid_cells *g, const struct verdict *v,
+static const char *failure_sentence(const struct grid_cells *g, const struct answer *v,
                                     enum failure_mark mark)
 {
     if (mark == FAILURE_FALSE_FAILOVERS && shows_any_rate(v))
@@ -393,7 +393,7 @@ static const char *failure_sentence(const struct grid_cells *g, const struct ver
     return line.is_failure ? title_of(g->arena, &line) : NULL;
 }
 
-const char *headlines_title(struct arena *arena, const struct verdict *v,
+const char *headlines_title(struct arena *arena, const struct answer *v,
                             const struct naming *naming)
 {
     struct grid_cells g = cells_of(arena, v, factors_find(&v->factors, v->timeout_key));

@@ -24,16 +24,16 @@ struct headlines {
     unsigned count;
 };
 
-/* No lines unless a factor is a condition, and a cell has a failure or a star. Needs the verdict's
+/* No lines unless a factor is a condition, and a cell has a failure or a star. Needs the answer's
  * facts, factors and outcome. All texts live in the arena. */
-struct headlines headlines_find(struct arena *arena, const struct verdict *verdict);
+struct headlines headlines_find(struct arena *arena, const struct answer *answer);
 /* "raft with 0% to 10% loss; lease with 20% loss": who has the stars. NULL if there are none.
  * `naming` can be NULL. */
-const char *headlines_of_stars(struct arena *arena, const struct verdict *verdict,
+const char *headlines_of_stars(struct arena *arena, const struct answer *answer,
                                const struct naming *naming);
 /* For the title of a plot: a line for the worst failure, and further unsafe ones that have room.
  * NULL if no cell has a failure, or no factor is a condition. */
-const char *headlines_title(struct arena *arena, const struct verdict *verdict,
+const char *headlines_title(struct arena *arena, const struct answer *answer,
                             const struct naming *naming);
 
 /* The entries of a line, with semicolons between them. */

@@ -1,7 +1,7 @@
 #include "analysis/compare/answer/marks.h"
 
 #include "analysis/base/join.h"
-#include "analysis/compare/answer/verdict.h"
+#include "analysis/compare/answer/answer.h"
 #include "analysis/record/labels.h"
 #include "sim/assert.h"
 
@@ -22,12 +22,12 @@ const struct mark_words mark_words[FAILURE_MARK_COUNT] = {
     [FAILURE_FLAPPING] = {NULL, "flapping", "flapping", SIGN_UNSTABLE},
 };
 
-static bool is_of_rates(const struct verdict *v, enum failure_mark mark)
+static bool is_of_rates(const struct answer *v, enum failure_mark mark)
 {
     return mark == FAILURE_FALSE_FAILOVERS && v->has_rates;
 }
 
-const char *marks_heading(const struct verdict *v, enum failure_mark mark)
+const char *marks_heading(const struct answer *v, enum failure_mark mark)
 {
     return is_of_rates(v, mark) ? "too many " LABEL_FALSE_FAILOVERS : mark_words[mark].heading;
 }
@@ -37,7 +37,7 @@ static uint64_t larger(uint64_t a, uint64_t b)
     return a > b ? a : b;
 }
 
-static uint64_t runs_missing_goal(const struct verdict *v, uint32_t group)
+static uint64_t runs_missing_goal(const struct answer *v, uint32_t group)
 {
     const struct checked_variant *own = &v->checks.variants[group];
     uint64_t runs = 0;
@@ -53,14 +53,14 @@ static uint64_t runs_missing_goal(const struct verdict *v, uint32_t group)
                : runs;
 }
 
-static bool has_open_goal(const struct verdict *v, uint32_t group)
+static bool has_open_goal(const struct answer *v, uint32_t group)
 {
     const struct checked_variant *own = &v->checks.variants[group];
     return own->has_goals && runs_missing_goal(v, group) == 0
            && (own->is_untested || v->checks.results[group] == CHECK_UNDECIDED);
 }
 
-uint64_t marks_runs(const struct verdict *v, uint32_t group, enum failure_mark mark)
+uint64_t marks_runs(const struct answer *v, uint32_t group, enum failure_mark mark)
 {
     const struct problem *of = v->problems[group].of;
     const struct variant_facts *facts = &v->facts[group];
@@ -97,7 +97,7 @@ uint64_t marks_runs(const struct verdict *v, uint32_t group, enum failure_mark m
     sim_unreachable();
 }
 
-enum failure_mark marks_worst(const struct verdict *v, uint32_t group)
+enum failure_mark marks_worst(const struct answer *v, uint32_t group)
 {
     enum failure_mark mark = 0;
     while (mark < FAILURE_MARK_COUNT && marks_runs(v, group, mark) == 0)
@@ -105,7 +105,7 @@ enum failure_mark marks_worst(const struct verdict *v, uint32_t group)
     return mark;
 }
 
-bool marks_have_sign(const struct verdict *v, uint32_t group, char sign)
+bool marks_have_sign(const struct answer *v, uint32_t group, char sign)
 {
     const enum failure_mark mark = marks_worst(v, group);
     return mark < FAILURE_MARK_COUNT && mark_words[mark].sign == sign;
@@ -113,7 +113,7 @@ bool marks_have_sign(const struct verdict *v, uint32_t group, char sign)
 
 /* A safe run at one timeout does not make a variant safe that has split brain at another one.
  * '\0': the group has no sign. */
-static char sign_of(const struct verdict *v, uint32_t group)
+static char sign_of(const struct answer *v, uint32_t group)
 {
     const enum failure_mark mark = marks_worst(v, group);
     if (v->outcome.standings[group].has_unsafe_timeout)
@@ -121,7 +121,7 @@ static char sign_of(const struct verdict *v, uint32_t group)
     return mark < FAILURE_MARK_COUNT ? mark_words[mark].sign : '\0';
 }
 
-const char *marks_signs(struct arena *arena, const struct verdict *v, uint32_t group, bool has_star)
+const char *marks_signs(struct arena *arena, const struct answer *v, uint32_t group, bool has_star)
 {
     const char sign = sign_of(v, group), *star = has_star ? "*" : "";
     if (sign == '\0')
@@ -130,7 +130,7 @@ const char *marks_signs(struct arena *arena, const struct verdict *v, uint32_t g
     return arena_format(arena, "%s%s%c", star, sign == SIGN_MISSED ? " " : "", sign);
 }
 
-static const char *list_marks(struct arena *arena, const struct verdict *v, char sign,
+static const char *list_marks(struct arena *arena, const struct answer *v, char sign,
                               const bool *among, bool as_nouns)
 {
     const char *nouns[FAILURE_MARK_COUNT] = {};
@@ -150,12 +150,12 @@ static const char *list_marks(struct arena *arena, const struct verdict *v, char
     return join_list(arena, nouns, count, all_have_all ? " and " : " or ");
 }
 
-const char *marks_nouns(struct arena *arena, const struct verdict *v, char sign, const bool *among)
+const char *marks_nouns(struct arena *arena, const struct answer *v, char sign, const bool *among)
 {
     return list_marks(arena, v, sign, among, true);
 }
 
-static bool marks_whole_row(const struct verdict *v)
+static bool marks_whole_row(const struct answer *v)
 {
     for (uint32_t i = 0; i < v->count; i++)
         if (sign_of(v, i) == SIGN_UNSAFE && !marks_have_sign(v, i, SIGN_UNSAFE))
@@ -163,7 +163,7 @@ static bool marks_whole_row(const struct verdict *v)
     return false;
 }
 
-const char *marks_legend(struct arena *arena, const struct verdict *v, const char *star)
+const char *marks_legend(struct arena *arena, const struct answer *v, const char *star)
 {
     static const char signs[] = {SIGN_UNSTABLE, SIGN_MISSED, SIGN_UNSAFE};
     const char *legend = star != NULL ? arena_format(arena, "* %s", star) : "";

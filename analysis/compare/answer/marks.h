@@ -6,7 +6,7 @@
 #include <stdint.h>
 
 struct arena;
-struct verdict;
+struct answer;
 
 enum failure_mark { /* the worst first */
                     FAILURE_VIOLATION,
@@ -38,23 +38,23 @@ struct mark_words {
 extern const struct mark_words mark_words[FAILURE_MARK_COUNT];
 
 /* Its heading; but "too many false failovers" where rates decide. */
-const char *marks_heading(const struct verdict *verdict, enum failure_mark mark);
+const char *marks_heading(const struct answer *answer, enum failure_mark mark);
 
 /* In how many runs the group had this failure; 0 if in none. An objective fails in all. */
-uint64_t marks_runs(const struct verdict *verdict, uint32_t group, enum failure_mark mark);
+uint64_t marks_runs(const struct answer *answer, uint32_t group, enum failure_mark mark);
 /* FAILURE_MARK_COUNT if the group has none. */
-enum failure_mark marks_worst(const struct verdict *verdict, uint32_t group);
+enum failure_mark marks_worst(const struct answer *answer, uint32_t group);
 /* Whether the group's worst failure has this sign. */
-bool marks_have_sign(const struct verdict *verdict, uint32_t group, char sign);
+bool marks_have_sign(const struct answer *answer, uint32_t group, char sign);
 
 /* What follows a value: the star, and the sign of the group's worst failure. */
-const char *marks_signs(struct arena *arena, const struct verdict *verdict, uint32_t group,
+const char *marks_signs(struct arena *arena, const struct answer *answer, uint32_t group,
                         bool has_star);
 /* "split brain or lost writes": the failures with this sign, of the groups that are `among`. */
-const char *marks_nouns(struct arena *arena, const struct verdict *verdict, char sign,
+const char *marks_nouns(struct arena *arena, const struct answer *answer, char sign,
                         const bool *among);
 /* "* choice, ~ false failovers, ! split brain", for the signs that occur; or "". `star` is the
  * meaning of the star, or NULL if there is none. */
-const char *marks_legend(struct arena *arena, const struct verdict *verdict, const char *star);
+const char *marks_legend(struct arena *arena, const struct answer *answer, const char *star);
 
 #endif

@@ -11,7 +11,7 @@ struct noting {
     struct arena *arena;
     const struct run_groups *groups;
     const struct contenders *all;
-    struct verdict *verdict;
+    struct answer *answer;
 };
 
 /* ---- What the runs did not test -------------------------------------------------------------- */
@@ -43,7 +43,7 @@ static const char *words_of_many_misses(const struct noting *n, const struct unt
         }
     }
     for (uint32_t i = 0; i < n->groups->count; i++)
-        runs += verdict_runs_without_effect(n->verdict, n->groups, i);
+        runs += answer_runs_without_effect(n->answer, n->groups, i);
     if (ways < 2 || runs == 0)
         return NULL;
     return arena_format(n->arena, "A fault had no effect in %s of %s. Most often, %c%s",
@@ -54,7 +54,7 @@ static const char *words_of_many_misses(const struct noting *n, const struct unt
 static void tell_untested(const struct noting *n)
 {
     const struct contenders *c = n->all;
-    struct verdict *v = n->verdict;
+    struct answer *v = n->answer;
     size_t most = 0, least = 0;
     struct untested sum = {0};
     struct gap *gaps = arena_array(n->arena, c->count, sizeof *gaps);
@@ -98,13 +98,13 @@ static void tell_differences(const struct noting *n)
 {
     const struct run_groups *groups = n->groups;
     const struct handicaps *handicaps = &n->all->handicaps;
-    const char **caveats = n->verdict->caveats;
+    const char **caveats = n->answer->caveats;
     for (uint32_t i = 1; i < groups->count; i++)
         if (versions_differ_in_split_brain(groups->groups[0].texts[GROUP_VERSION],
                                            groups->groups[i].texts[GROUP_VERSION]))
             caveats[CAVEAT_VERSIONS] = SPLIT_BRAIN_RULES_DIFFER;
     caveats[CAVEAT_UNFAIR] = handicaps_sentence(handicaps, groups, n->arena);
-    n->verdict->unfairness = handicaps_opening(handicaps, groups, n->arena);
+    n->answer->unfairness = handicaps_opening(handicaps, groups, n->arena);
     const char *guards = guards_differences(n->all, groups, n->arena);
     if (guards != NULL)
         caveats[CAVEAT_OTHER_GUARDS]
@@ -124,7 +124,7 @@ static const char *defect_caveat(const struct noting *n)
     enum defect defect = c->study.kind == STUDY_OF_ELECTION ? DEFECT_NO_LEADER : DEFECT_NO_FAILOVER;
     size_t count = 0;
     for (size_t i = 0; i < c->count; i++) {
-        const enum defect own = n->verdict->facts[i].defect;
+        const enum defect own = n->answer->facts[i].defect;
         if (own < defect || own == DEFECT_STAYS_DOWN || c->all[i].untested.ended_early > 0)
             continue;
         if (own > defect || worst == NULL) {
@@ -134,8 +134,8 @@ static const char *defect_caveat(const struct noting *n)
         }
         count++;
     }
-    const uint32_t choice = n->verdict->outcome.choice;
-    if (choice != GROUP_NONE && n->verdict->facts[choice].defect != DEFECT_NONE)
+    const uint32_t choice = n->answer->outcome.choice;
+    if (choice != GROUP_NONE && n->answer->facts[choice].defect != DEFECT_NONE)
         return arena_format(n->arena, "Even the choice %s.",
                             defect_words(n->arena, &c->all[choice]));
     if (worst == NULL)
@@ -176,7 +176,7 @@ static const char *excused_caveat(struct arena *arena, const struct contenders *
 static void tell_hidden(const struct noting *n)
 {
     const struct contenders *c = n->all;
-    const char **caveats = n->verdict->caveats;
+    const char **caveats = n->answer->caveats;
     bool all_are_late = c->limited == 0;
     caveats[CAVEAT_DEFECT] = defect_caveat(n);
     caveats[CAVEAT_EXCUSED] = excused_caveat(n->arena, c);
@@ -198,7 +198,7 @@ static void tell_hidden(const struct noting *n)
 /* A partition gives such a variant a leader on each side. */
 static bool favours_variant_without_quorum(const struct noting *n)
 {
-    const struct verdict *v = n->verdict;
+    const struct answer *v = n->answer;
     for (uint32_t i = 0; i < n->groups->count; i++)
         if (v->outcome.standings[i].has_star && n->all->all[i].traits.needs_nobody)
             return true;
@@ -208,21 +208,21 @@ static bool favours_variant_without_quorum(const struct noting *n)
 /* Other caveats exist only if they matter, such as CAVEAT_TAIL. */
 static void find_minor(const struct noting *n)
 {
-    bool *is_minor = n->verdict->is_minor;
-    is_minor[CAVEAT_OTHER_GUARDS] = !guards_matter(n->all) || n->verdict->suggests_fencing;
+    bool *is_minor = n->answer->is_minor;
+    is_minor[CAVEAT_OTHER_GUARDS] = !guards_matter(n->all) || n->answer->suggests_fencing;
     is_minor[CAVEAT_FAULTS] = n->all->had_crash && !favours_variant_without_quorum(n);
     /* Faults without effect make a variant look better, which does not help an unsafe one. */
     bool helps_some = false, misses_some = false;
     for (uint32_t i = 0; i < n->groups->count; i++) {
-        const bool misses = verdict_runs_without_effect(n->verdict, n->groups, i) > 0;
+        const bool misses = answer_runs_without_effect(n->answer, n->groups, i) > 0;
         misses_some |= misses;
-        helps_some |= misses && !n->verdict->entrants[i].is_unsafe;
+        helps_some |= misses && !n->answer->entrants[i].is_unsafe;
     }
     is_minor[CAVEAT_MISSED] = misses_some && !helps_some;
 }
 
 /* These are about failovers and writes, which a study of one election does not have. */
-static void drop_advice(struct verdict *v)
+static void drop_advice(struct answer *v)
 {
     static const enum caveat for_operators[]
         = {CAVEAT_UNFAIR, CAVEAT_OTHER_GUARDS, CAVEAT_LATE_WRITES, CAVEAT_LATE_START};
@@ -232,7 +232,7 @@ static void drop_advice(struct verdict *v)
 }
 
 void notes_add(struct arena *arena, const struct run_groups *groups, const struct contenders *all,
-               bool is_of_metric, struct verdict *v)
+               bool is_of_metric, struct answer *v)
 {
     const struct noting n = {arena, groups, all, v};
     const char **caveats = v->caveats;

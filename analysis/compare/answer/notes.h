@@ -1,13 +1,13 @@
-/* The caveats of a verdict that concern the whole comparison, and the decision which of them a
+/* The caveats of an answer that concern the whole comparison, and the decision which of them a
  * reader needs. */
 #ifndef CONCLAVE_COMPARE_ANSWER_NOTES_H
 #define CONCLAVE_COMPARE_ANSWER_NOTES_H
 
-#include "analysis/compare/answer/verdict.h"
+#include "analysis/compare/answer/answer.h"
 
-/* For a verdict that has its answer. Sets `caveats`, `is_minor`, `untested`, `unfairness` and
+/* For an answer that has its sentences. Sets `caveats`, `is_minor`, `untested`, `unfairness` and
  * `text`. `is_of_metric`: the user has named the deciding metric. */
 void notes_add(struct arena *arena, const struct run_groups *groups, const struct contenders *all,
-               bool is_of_metric, struct verdict *verdict);
+               bool is_of_metric, struct answer *answer);
 
 #endif

@@ -19,8 +19,8 @@ static const char *about_everyday_split_brain(const struct telling *t, uint32_t 
         return NULL;
     return TEXT(
         "It had %s in %s, but in none without the stalls and the packet loss.",
-        marks_nouns(t->arena, t->verdict, SIGN_UNSAFE, among),
-        telling_runs(t, choice, marks_runs(t->verdict, choice, marks_worst(t->verdict, choice))));
+        marks_nouns(t->arena, t->answer, SIGN_UNSAFE, among),
+        telling_runs(t, choice, marks_runs(t->answer, choice, marks_worst(t->answer, choice))));
 }
 
 static const char *about_guard(const struct telling *t, uint32_t choice)
@@ -43,7 +43,7 @@ static const char *about_guard(const struct telling *t, uint32_t choice)
 
 void tell_risks_of_choice(const struct telling *t, uint32_t choice)
 {
-    if (t->verdict->study.kind == STUDY_OF_ELECTION)
+    if (t->answer->study.kind == STUDY_OF_ELECTION)
         return;
     telling_add_detail(t, about_guard(t, choice));
     telling_add_detail(t, about_everyday_split_brain(t, choice));
@@ -60,7 +60,7 @@ void tell_risks_of_choice(const struct telling *t, uint32_t choice)
 /* --set cannot replace a key of --vary. */
 static bool can_set_guard(const struct telling *t)
 {
-    return factors_find(&t->verdict->factors, "workload.guard") == NULL;
+    return factors_find(&t->answer->factors, "workload.guard") == NULL;
 }
 
 /* Fencing stops the writes of a leader with an older term. It cannot tell two leaders of one term
@@ -77,7 +77,7 @@ static bool fencing_helps(const struct telling *t, uint32_t variant)
         if (!has_no_guard || c->shares_terms || c->traits.splits_unavoidably)
             return false;
         for (size_t k = 0; k < sizeof remaining / sizeof *remaining; k++)
-            if (marks_runs(t->verdict, i, remaining[k]) > 0)
+            if (marks_runs(t->answer, i, remaining[k]) > 0)
                 return false;
     }
     return true;
@@ -88,7 +88,7 @@ static const char *having_hazards(const struct telling *t, struct name_list name
                                   const bool *among)
 {
     return TEXT("%s %s %s", telling_names(t, names), names.count == 1 ? "has" : "have",
-                marks_nouns(t->arena, t->verdict, SIGN_UNSAFE, among));
+                marks_nouns(t->arena, t->answer, SIGN_UNSAFE, among));
 }
 
 void tell_unsafe(const struct telling *t, bool says_why)
@@ -112,8 +112,8 @@ void tell_unsafe(const struct telling *t, bool says_why)
         telling_add_detail(
             t, TEXT("%s%s.", having_hazards(t, unsafe, has_it),
                     hides_it ? ", and a longer timeout may only outlast the faults" : ""));
-    const bool helps_others = t->verdict->suggests_fencing; /* see tell_design_gap() */
-    t->verdict->suggests_fencing |= fenced.count > 0;
+    const bool helps_others = t->answer->suggests_fencing; /* see tell_design_gap() */
+    t->answer->suggests_fencing |= fenced.count > 0;
     if (helps_others)
         telling_add_detail(t, "If your storage can check fencing tokens, " TELLING_SWEEP_AGAIN(
                                   "workload.guard=fencing"));
@@ -162,14 +162,14 @@ static void tell_design_gap(const struct telling *t, bool needs_guard)
         has_shown_it |= t->entrants[i].has_everyday_split_brain;
         can_fence |= needs_guard && !t->entrants[i].may_share_terms;
     }
-    if (gap != NULL && t->verdict->outcome.condition_count > 1)
+    if (gap != NULL && t->answer->outcome.condition_count > 1)
         telling_add_detail(t, TEXT("%s.", not_safe_by_design(t, out)));
     else if (gap != NULL)
         telling_add_detail(t, TEXT("%s %s%s not safe by design: %s.", telling_names(t, out),
                                    has_shown_it ? "" : "showed no split brain here, but ",
                                    out.count == 1 ? "is" : "are", gap));
-    if (can_fence && can_set_guard(t) && t->verdict->outcome.condition_count == 1)
-        t->verdict->suggests_fencing = true;
+    if (can_fence && can_set_guard(t) && t->answer->outcome.condition_count == 1)
+        t->answer->suggests_fencing = true;
 }
 
 void tell_out_by_design(const struct telling *t)

@@ -38,11 +38,11 @@ static const char *predicate_of(const struct telling *t, enum failure_mark mark)
 static const char *about_timeout(const struct telling *t, uint32_t choice)
 {
     const uint32_t shorter = t->standings[choice].shorter;
-    if (shorter == GROUP_NONE && t->standings[choice].varies && t->verdict->has_rates)
+    if (shorter == GROUP_NONE && t->standings[choice].varies && t->answer->has_rates)
         return "No timeout of the sweep is too short for it, so a shorter one may pass, too.";
-    if (shorter == GROUP_NONE || shorter == t->verdict->too_short)
+    if (shorter == GROUP_NONE || shorter == t->answer->too_short)
         return NULL;
-    const enum failure_mark mark = marks_worst(t->verdict, shorter);
+    const enum failure_mark mark = marks_worst(t->answer, shorter);
     if (mark == FAILURE_MARK_COUNT)
         return TEXT("With %s, some runs have no leader.", telling_label(t, shorter));
     return TEXT("With %s, it %s.", telling_label(t, shorter), predicate_of(t, mark));
@@ -86,16 +86,16 @@ static const char *about_rivals(const struct telling *t, uint32_t choice)
     if (has_rival_within(t, choice, OUT_DESIGN, OUT_DESIGN)
         || !has_rival(t, choice, OUT_STAYS_DOWN))
         return NULL;
-    if (t->verdict->too_short == choice && has_rival(t, choice, OUT_SHORT_TIMEOUT))
+    if (t->answer->too_short == choice && has_rival(t, choice, OUT_SHORT_TIMEOUT))
         return "The other variants have far more false failovers.";
-    if (t->verdict->timeout_key == NULL)
+    if (t->answer->timeout_key == NULL)
         return "No other variant passes.";
     return TEXT("No timeout of %s passes.", telling_names(t, safe_rivals(t, choice)));
 }
 
 static void tell_choice(const struct telling *t, uint32_t choice)
 {
-    struct verdict *v = t->verdict;
+    struct answer *v = t->answer;
     const struct standing *standing = &t->standings[choice];
     v->sentence = TEXT("Choose %s.", telling_name(t, choice, true));
     if (v->too_short == choice)
@@ -136,12 +136,12 @@ static struct refusal refuse_goals(const struct telling *t, const struct contest
     for (uint32_t i = c->condition; i < t->groups->count; i++) {
         if (t->entrants[i].condition != c->condition || t->standings[i].out == OUT_UNSAFE)
             continue;
-        const bool is_open = marks_runs(t->verdict, i, FAILURE_OPEN_GOAL) > 0;
-        is_undecided |= is_open && t->verdict->needs_runs[i];
+        const bool is_open = marks_runs(t->answer, i, FAILURE_OPEN_GOAL) > 0;
+        is_undecided |= is_open && t->answer->needs_runs[i];
         is_untested |= is_open;
         is_short |= t->standings[i].out == OUT_SHORT_TIMEOUT;
     }
-    const struct objective_verdicts *objectives = &t->verdict->checks.objectives[c->condition];
+    const struct objective_verdicts *objectives = &t->answer->checks.objectives[c->condition];
     if (objectives->count > 0 && objectives->all->is_of_shard)
         return (struct refusal){"a shard tests no objective",
                                 "Join all shards with `conclave merge`, and compare them."};
@@ -189,12 +189,12 @@ static struct refusal refuse_undisturbed(const struct telling *t, uint32_t group
                                 how_to_equalize(t, group)};
     const bool is_left = has_rival(t, group, OUT_UNSAFE) && !has_rival(t, group, OUT_NOT);
     const char *only = is_left ? TEXT("only %s passes, but ", name) : "";
-    const struct rate *rate = &t->verdict->facts[group].rate;
+    const struct rate *rate = &t->answer->facts[group].rate;
     if (rate->is_undisturbed && rate->single_stall > 0)
         return (struct refusal){
             TEXT("%sthe rate of false failovers counts only what recurs", only),
             TEXT("%s, or ask `conclave tune`.", rate_single_stall_words(t->arena, rate))};
-    if (t->verdict->facts[group].false_failover_runs > 0)
+    if (t->answer->facts[group].false_failover_runs > 0)
         return (struct refusal){
             TEXT("no stall disturbed %s, even at %s, and its false failovers follow a failure",
                  name, telling_timeout(t, group)),
@@ -224,7 +224,7 @@ static struct refusal refuse_tie(const struct telling *t, const struct contest *
     for (uint32_t i = c->condition; i < t->groups->count; i++)
         had_outage |= t->entrants[i].condition == c->condition && t->standings[i].is_top
                       && t->table->rows[i].estimate > 0;
-    if (!had_outage && strcmp(t->table->metric->name, t->verdict->outage_metric) == 0)
+    if (!had_outage && strcmp(t->table->metric->name, t->answer->outage_metric) == 0)
         return (struct refusal){TEXT("%s have no outage", names),
                                 "Add a fault, such as `crash: leader`."};
     const char *hint = "Take any, or decide by another metric: `conclave compare --prefer METRIC`.";
@@ -317,7 +317,7 @@ static struct refusal refusal_of(const struct telling *t, const struct contest *
 
 static void tell_refusal(const struct telling *t, struct refusal refusal)
 {
-    t->verdict->sentence = TEXT("No choice: %s.", refusal.reason);
+    t->answer->sentence = TEXT("No choice: %s.", refusal.reason);
     telling_add_detail(t, refusal.hint);
 }
 
@@ -325,7 +325,7 @@ static void tell_refusal(const struct telling *t, struct refusal refusal)
 
 static const char *condition_of(const struct telling *t, uint32_t group)
 {
-    const struct factors *f = &t->verdict->factors;
+    const struct factors *f = &t->answer->factors;
     const char *name = "";
     for (const struct factor *one = f->all; one != NULL && one < f->all + f->count; one++)
         if (!entrants_differ_by(one))
@@ -338,7 +338,7 @@ static const char *condition_of(const struct telling *t, uint32_t group)
 /* Doubts about the first star that has some. */
 static const char *about_stars(const struct telling *t)
 {
-    const struct outcome *o = &t->verdict->outcome;
+    const struct outcome *o = &t->answer->outcome;
     for (const struct contest *c = o->contests; c < o->contests + o->contest_count; c++) {
         const struct entrant *e = &t->entrants[c->subject];
         const char *name = telling_name(t, c->subject, false);
@@ -359,7 +359,7 @@ static const char *about_stars(const struct telling *t)
 /* Why some conditions have no star; or NULL. `said` is the detail before it, or NULL. */
 static const char *about_open_cases(const struct telling *t, const char *said)
 {
-    const struct outcome *o = &t->verdict->outcome;
+    const struct outcome *o = &t->answer->outcome;
     const struct contest *first = NULL;
     uint32_t count = 0;
     for (const struct contest *c = o->contests; c < o->contests + o->contest_count; c++)
@@ -380,10 +380,10 @@ static const char *about_open_cases(const struct telling *t, const char *said)
 
 static void tell_grid(const struct telling *t)
 {
-    const struct outcome *o = &t->verdict->outcome;
-    const char *best = headlines_of_stars(t->arena, t->verdict, t->naming);
+    const struct outcome *o = &t->answer->outcome;
+    const char *best = headlines_of_stars(t->arena, t->answer, t->naming);
     if (best != NULL) {
-        t->verdict->sentence = TEXT("Best of those that pass: %s.", best);
+        t->answer->sentence = TEXT("Best of those that pass: %s.", best);
         const char *doubt = about_stars(t);
         telling_add_detail(t, doubt);
         telling_add_detail(t, about_open_cases(t, doubt));
@@ -401,7 +401,7 @@ static void tell_grid(const struct telling *t)
 
 static void tell_single(const struct telling *t)
 {
-    struct verdict *v = t->verdict;
+    struct answer *v = t->answer;
     const enum failure_mark mark = marks_worst(v, 0);
     if (v->checks.has_objectives || mark == FAILURE_OPEN_GOAL)
         v->sentence = TEXT("%s.", checks_words(t->arena, &v->checks, 1));
@@ -421,16 +421,16 @@ static bool counts_goals(const struct checks *c)
 /* Whether each condition has rivals, and a name. */
 static bool is_grid(const struct telling *t)
 {
-    const struct outcome *o = &t->verdict->outcome;
+    const struct outcome *o = &t->answer->outcome;
     return o->contest_count == o->condition_count && *condition_of(t, 0) != '\0';
 }
 
-/* Sets the verdict's `sentence`, and adds the details that belong to it. */
+/* Sets the answer's `sentence`, and adds the details that belong to it. */
 static void tell_outcome(const struct telling *t)
 {
-    const struct outcome *o = &t->verdict->outcome;
-    if (t->verdict->obstacle != NULL)
-        tell_refusal(t, (struct refusal){t->verdict->obstacle, NULL});
+    const struct outcome *o = &t->answer->outcome;
+    if (t->answer->obstacle != NULL)
+        tell_refusal(t, (struct refusal){t->answer->obstacle, NULL});
     else if (t->groups->count == 1)
         tell_single(t);
     else if (o->choice != GROUP_NONE)
@@ -449,7 +449,7 @@ static const char *without_stop(const struct telling *t, const char *sentence)
     return arena_text(t->arena, sentence, strlen(sentence) - strlen("."));
 }
 
-static bool is_warning(const struct verdict *v)
+static bool is_warning(const struct answer *v)
 {
     const struct outcome *o = &v->outcome;
     if (o->choice != GROUP_NONE)
@@ -467,7 +467,7 @@ static const char *objection_of(const struct telling *t, const char *out_by_desi
     struct name_list names = {};
     for (uint32_t i = 0; i < t->groups->count; i++) {
         const enum exclusion out = t->standings[i].out;
-        if (out == OUT_SHORT_TIMEOUT && t->verdict->rate_detail != NULL)
+        if (out == OUT_SHORT_TIMEOUT && t->answer->rate_detail != NULL)
             continue;
         if (out > OUT_LONG_TIMEOUT && out != OUT_DESIGN && out != OUT_UNSAFE)
             telling_add_name(t, &names, telling_name(t, i, true));
@@ -478,23 +478,23 @@ static const char *objection_of(const struct telling *t, const char *out_by_desi
                         TEXT("The comparison rules out %s", telling_names(t, names)));
 }
 
-struct verdict_title sentences_title(struct arena *arena, const struct run_groups *groups,
-                                     const struct contenders *all, const struct table *table,
-                                     const struct verdict *verdict, const struct naming *naming)
+struct answer_title sentences_title(struct arena *arena, const struct run_groups *groups,
+                                    const struct contenders *all, const struct table *table,
+                                    const struct answer *answer, const struct naming *naming)
 {
-    struct verdict v = *verdict;
+    struct answer v = *answer;
     const struct telling telling
         = {arena, groups, all, table, &v, v.entrants, v.outcome.standings, naming};
     const struct telling *t = &telling;
     if (v.obstacle == NULL && v.outcome.condition_count > 1) {
         const char *problems = headlines_title(arena, &v, naming);
         if (problems != NULL || !is_grid(t))
-            return (struct verdict_title){.text = problems, .objection = problems};
+            return (struct answer_title){.text = problems, .objection = problems};
     }
     v.detail_count = 0;
     v.failover = NULL; /* the plot shows it */
     tell_outcome(t);
-    struct verdict_title title = {.text = without_stop(t, v.sentence)};
+    struct answer_title title = {.text = without_stop(t, v.sentence)};
     /* No mark shows this, and such a variant often has the least downtime. */
     const char *out = v.obstacle == NULL ? telling_out_by_design(t) : NULL;
     if (out != NULL)
@@ -508,7 +508,7 @@ struct verdict_title sentences_title(struct arena *arena, const struct run_group
 }
 
 void sentences_answer(struct arena *arena, const struct run_groups *groups,
-                      const struct contenders *all, const struct table *table, struct verdict *v)
+                      const struct contenders *all, const struct table *table, struct answer *v)
 {
     const struct outcome *o = &v->outcome;
     const struct telling telling = {arena, groups, all, table, v, v->entrants, o->standings, NULL};

@@ -10,7 +10,7 @@
 
 void telling_add_detail(const struct telling *t, const char *sentence)
 {
-    struct verdict *v = t->verdict;
+    struct answer *v = t->answer;
     sim_assert(v->detail_count < DETAILS_MAX);
     if (sentence != NULL)
         v->details[v->detail_count++] = sentence;
@@ -23,11 +23,11 @@ const char *telling_join(const struct telling *t, const char *a, const char *joi
 
 const char *telling_name(const struct telling *t, uint32_t group, bool with_timeout)
 {
-    const struct factors *f = &t->verdict->factors;
-    const struct factor *timeout = factors_find(f, t->verdict->timeout_key);
+    const struct factors *f = &t->answer->factors;
+    const struct factor *timeout = factors_find(f, t->answer->timeout_key);
     const bool names_timeout = with_timeout && t->standings[group].varies;
     const char *subject = "", *settings = "";
-    if (t->naming != NULL && group == t->verdict->outcome.choice)
+    if (t->naming != NULL && group == t->answer->outcome.choice)
         return t->naming->choice;
     for (const struct factor *one = f->all; one != NULL && one < f->all + f->count; one++) {
         const char *value = one->values[one->of_group[group]];
@@ -76,7 +76,7 @@ const char *telling_timeout(const struct telling *t, uint32_t group)
 
 const char *telling_label(const struct telling *t, uint32_t group)
 {
-    const struct factor *timeout = factors_find(&t->verdict->factors, t->verdict->timeout_key);
+    const struct factor *timeout = factors_find(&t->answer->factors, t->answer->timeout_key);
     if (timeout == NULL || !t->standings[group].varies)
         return telling_name(t, group, false);
     if (strcmp(timeout->key, "failure_timeout") == 0)
@@ -110,7 +110,7 @@ static int64_t worst_run_of(const struct contender *c)
 
 const char *telling_ask_why(const struct telling *t, uint32_t group)
 {
-    if (t->verdict->run_to_explain == 0)
-        t->verdict->run_to_explain = worst_run_of(&t->all->all[group]);
+    if (t->answer->run_to_explain == 0)
+        t->answer->run_to_explain = worst_run_of(&t->all->all[group]);
     return "Ask `conclave why`.";
 }

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_COMPARE_ANSWER_TELLING_H
 #define CONCLAVE_COMPARE_ANSWER_TELLING_H
 
-#include "analysis/compare/answer/verdict.h"
+#include "analysis/compare/answer/answer.h"
 
 #define TEXT(...) arena_format(t->arena, __VA_ARGS__)
 
@@ -11,7 +11,7 @@ struct telling {
     const struct run_groups *groups;
     const struct contenders *all;
     const struct table *table;
-    struct verdict *verdict;
+    struct answer *answer;
     const struct entrant *entrants;
     const struct standing *standings;
     const struct naming *naming; /* for the title of a plot; else NULL */

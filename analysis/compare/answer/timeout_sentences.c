@@ -9,19 +9,19 @@
 
 static const struct rate *rate_of(const struct telling *t, uint32_t group)
 {
-    return &t->verdict->facts[group].rate;
+    return &t->answer->facts[group].rate;
 }
 
 static struct rate_limit limit_of(const struct telling *t, uint32_t group)
 {
-    return t->verdict->checks.objectives[group].rate_limit;
+    return t->answer->checks.objectives[group].rate_limit;
 }
 
 /* Whether the answer lets the user take this group: it has a star, or shares the first place. */
 static bool is_offered(const struct telling *t, uint32_t group)
 {
     return t->standings[group].is_top && t->entrants[group].ruling == RATE_PASSES
-           && t->verdict->facts[group].shows_rate;
+           && t->answer->facts[group].shows_rate;
 }
 
 /* A longer timeout seldom helps against these, so they do not change the choice. */
@@ -33,7 +33,7 @@ static const char *about_omitted_faults(const struct telling *t)
     for (uint32_t i = 0; i < t->groups->count; i++) {
         if (!is_offered(t, i))
             continue;
-        const struct incidence *own = &t->verdict->sums[i].false_failovers;
+        const struct incidence *own = &t->answer->sums[i].false_failovers;
         const uint64_t runs = t->groups->groups[i].runs;
         const double days = (double) runs * t->all->all[i].traits.duration / DAY_SECONDS;
         if (rate_is_contradicted(rate_of(t, i), own->count, days)) {
@@ -82,7 +82,7 @@ void tell_version_of_rates(const struct telling *t)
 
 void tell_rate_of_choice(const struct telling *t, uint32_t choice)
 {
-    const uint32_t shorter = t->verdict->too_short;
+    const uint32_t shorter = t->answer->too_short;
     const struct rate *rate = rate_of(t, choice);
     const struct phrase limit = rate_limit_words(limit_of(t, choice));
     if (shorter == choice) {
@@ -90,7 +90,7 @@ void tell_rate_of_choice(const struct telling *t, uint32_t choice)
             t, TEXT("The limit is %s. Vary the timeout, too, or ask `conclave tune`.", limit.text));
         return;
     }
-    if (!rate_is_known(rate) || (rate->is_undisturbed && !t->verdict->facts[choice].shows_rate))
+    if (!rate_is_known(rate) || (rate->is_undisturbed && !t->answer->facts[choice].shows_rate))
         return;
     const bool is_own
         = shorter != GROUP_NONE && t->entrants[shorter].family == t->entrants[choice].family;
@@ -105,7 +105,7 @@ void tell_rate_of_choice(const struct telling *t, uint32_t choice)
                               rate_words(rate, limit_of(t, choice)).text, below, limit.text);
     telling_add_detail(t, detail);
     if (shorter != GROUP_NONE)
-        t->verdict->rate_detail = detail;
+        t->answer->rate_detail = detail;
     if (t->entrants[choice].ruling == RATE_TOO_LITTLE_COVERED)
         telling_add_detail(t, TEXT("The limit is not proven: %s.",
                                    rate_lack_words(t->arena, rate, limit_of(t, choice))));

@@ -7,6 +7,6 @@
 /* Writes one metric, with a row for each curve and a column for each value. `table` has a row for
  * each group. */
 void curve_table_write(FILE *out, struct arena *arena, enum grid_form form,
-                       const struct verdict *verdict, const struct table *table);
+                       const struct answer *answer, const struct table *table);
 
 #endif

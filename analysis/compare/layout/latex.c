@@ -52,7 +52,7 @@ static const char *const mark_notes[MARK_COUNT] = {
 struct printing {
     FILE *out;
     struct arena *arena;
-    const struct verdict *verdict;
+    const struct answer *answer;
     const struct latex_request *request;
     const bool **stars;     /* by table and group */
     char signs[MARK_COUNT]; /* 0: no value has this mark */
@@ -127,7 +127,7 @@ static void put_mean(FILE *out, struct estimate e, struct caption_unit unit)
 static bool has_mark(const struct printing *p, const struct table *t, uint32_t group,
                      enum mark mark)
 {
-    const struct verdict *v = p->verdict;
+    const struct answer *v = p->answer;
     const struct problems *problems = &v->problems[group];
     const struct table_row *row = &t->rows[group];
     const bool is_first = t == p->request->tables;
@@ -150,7 +150,7 @@ static bool has_mark(const struct printing *p, const struct table *t, uint32_t g
     case MARK_LOST_WRITES:
         return is_first && marks_runs(v, group, FAILURE_LOST_WRITES) > 0;
     case MARK_LOSSES_UNKNOWN:
-        return is_first && verdict_hides_lost_writes(v, p->request->groups->count, group);
+        return is_first && answer_hides_lost_writes(v, p->request->groups->count, group);
     case MARK_NO_LEADER:
         return is_first && v->sums[group].never_led > 0;
     case MARK_STORM:
@@ -159,7 +159,7 @@ static bool has_mark(const struct printing *p, const struct table *t, uint32_t g
         return is_first && v->checks.results[group] == CHECK_FAILED
                && !problems_have(problems, PROBLEM_VIOLATION);
     case MARK_NO_EFFECT:
-        return is_first && verdict_runs_without_effect(v, p->request->groups, group) > 0;
+        return is_first && answer_runs_without_effect(v, p->request->groups, group) > 0;
     case MARK_OPEN:
         return (t->of_elections && row->censored > 0)
                || (is_distorted && defect_stays_down(problems));
@@ -206,7 +206,7 @@ static void put_marks(FILE *out, const struct printing *p, const struct table *t
 /* As in text, only a table of named conditions has these. NULL: the value has none. */
 static const char *share_of(const struct printing *p, const struct table *t, uint32_t group)
 {
-    return curves_are_named(&p->verdict->grid) ? overview_outage_share(p->arena, t, group) : NULL;
+    return curves_are_named(&p->answer->grid) ? overview_outage_share(p->arena, t, group) : NULL;
 }
 
 static bool has_shares(const struct printing *p)
@@ -304,7 +304,7 @@ static unsigned put_variants(const struct printing *p, const struct table *table
 
 static unsigned put_curves(const struct printing *p, const struct table *tables, unsigned count)
 {
-    const struct curves *c = &p->verdict->grid;
+    const struct curves *c = &p->answer->grid;
     struct sheet sheet = {p->arena, .labels = 1, .values = c->value_count, .together = 1};
     sheet_add_text(&sheet, caption_key(p->arena, c->key));
     for (unsigned at = 0; at < c->value_count; at++)
@@ -325,11 +325,11 @@ static unsigned put_curves(const struct printing *p, const struct table *tables,
 /* Each setting of a series has a line of its heading. */
 static void add_series_name(struct sheet *sheet, const struct printing *p, unsigned curve)
 {
-    const struct factors *f = &p->verdict->factors;
-    const uint32_t group = curves_group(&p->verdict->grid, curve, 0);
+    const struct factors *f = &p->answer->factors;
+    const uint32_t group = curves_group(&p->answer->grid, curve, 0);
     const char *before = "\\shortstack[r]{\\strut ";
     if (factors_count(f, FACTOR_SERIES) < 2) {
-        sheet_add_text(sheet, p->verdict->grid.names[curve]);
+        sheet_add_text(sheet, p->answer->grid.names[curve]);
         return;
     }
     FILE *out = sheet_begin_cell(sheet);
@@ -346,9 +346,9 @@ static void add_series_name(struct sheet *sheet, const struct printing *p, unsig
 
 static unsigned put_blocks(const struct printing *p, const struct table *tables, unsigned count)
 {
-    const struct curves *c = &p->verdict->grid;
+    const struct curves *c = &p->answer->grid;
     const struct factor *labels[FACTORS_MAX];
-    const unsigned label_count = factors_of_rows(&p->verdict->factors, labels);
+    const unsigned label_count = factors_of_rows(&p->answer->factors, labels);
     struct sheet sheet = {p->arena, .labels = label_count, .values = c->count, .together = 1};
     for (unsigned k = 0; k < label_count; k++)
         sheet_add_text(&sheet, caption_key(p->arena, labels[k]->key));
@@ -368,19 +368,19 @@ static unsigned put_blocks(const struct printing *p, const struct table *tables,
     return sheet_print(p->out, &sheet);
 }
 
-bool latex_has_blocks(const struct verdict *verdict, const char *baseline)
+bool latex_has_blocks(const struct answer *answer, const char *baseline)
 {
-    const bool has_named_rows = curves_are_named(&verdict->grid) && verdict->grid.count > 1;
-    return baseline == NULL && (verdict->grid.has_blocks || has_named_rows);
+    const bool has_named_rows = curves_are_named(&answer->grid) && answer->grid.count > 1;
+    return baseline == NULL && (answer->grid.has_blocks || has_named_rows);
 }
 
 /* Returns the number of columns. */
 static unsigned put_values(const struct printing *p, const struct table *tables, unsigned count,
                            const char *baseline)
 {
-    if (latex_has_blocks(p->verdict, baseline))
+    if (latex_has_blocks(p->answer, baseline))
         return put_blocks(p, tables, count);
-    if (p->verdict->grid.key != NULL && baseline == NULL)
+    if (p->answer->grid.key != NULL && baseline == NULL)
         return put_curves(p, tables, count);
     return put_variants(p, tables, count, baseline);
 }
@@ -409,7 +409,7 @@ static void put_methods(const struct printing *p, unsigned columns)
         has_means |= t->kind == ESTIMATE_MEAN;
         has_percentiles |= t->kind == ESTIMATE_QUANTILE;
     }
-    if (has_means && p->verdict->interval == INTERVAL_STANDARD)
+    if (has_means && p->answer->interval == INTERVAL_STANDARD)
         sheet_print_note(p->out, columns, "",
                          r->baseline == NULL
                              ? "Intervals of means: Student's t."
@@ -425,11 +425,11 @@ static void put_timeouts(const struct printing *p, unsigned columns)
 {
     double least = (double) INFINITY, most = 0;
     for (uint32_t i = 0; i < p->request->groups->count; i++) {
-        const double own = p->verdict->facts[i].timeout;
+        const double own = p->answer->facts[i].timeout;
         least = own > 0 ? fmin(least, own) : least;
         most = fmax(most, own);
     }
-    if (p->verdict->hides_timeouts && least < most)
+    if (p->answer->hides_timeouts && least < most)
         sheet_print_note(p->out, columns, "",
                          arena_format(p->arena, "The timeouts differ: %s to %s.",
                                       phrase_seconds(least).text, phrase_seconds(most).text));
@@ -437,7 +437,7 @@ static void put_timeouts(const struct printing *p, unsigned columns)
 
 static const char *comment_of(const struct printing *p)
 {
-    const struct verdict *v = p->verdict;
+    const struct answer *v = p->answer;
     const char *text = v->sentence;
     for (unsigned i = 0; i < v->detail_count; i++)
         text = arena_format(p->arena, "%s %s", text, v->details[i]);
@@ -449,12 +449,12 @@ static const char *comment_of(const struct printing *p)
 
 void latex_print(FILE *out, struct arena *arena, const struct latex_request *r)
 {
-    struct printing p = {.out = out, .arena = arena, .verdict = r->verdict, .request = r};
+    struct printing p = {.out = out, .arena = arena, .answer = r->answer, .request = r};
     const struct wording *wording = &r->groups->wording;
     char words[WORDING_TEXT_MAX];
     p.stars = (const bool **) arena_array(arena, r->count, sizeof *p.stars);
     for (unsigned i = 0; i < r->count; i++)
-        p.stars[i] = verdict_stars(arena, r->verdict, &r->tables[i]);
+        p.stars[i] = answer_stars(arena, r->answer, &r->tables[i]);
     assign_signs(&p);
     put_comment(out, comment_of(&p));
     const unsigned columns = put_values(&p, r->tables, r->count, r->baseline);

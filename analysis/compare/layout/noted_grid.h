@@ -3,7 +3,7 @@
 #define CONCLAVE_COMPARE_NOTED_GRID_H
 
 #include "analysis/base/grid.h"
-#include "analysis/compare/answer/verdict.h"
+#include "analysis/compare/answer/answer.h"
 
 #define NOTED_COLUMNS 80 /* notes are wrapped to this width */
 

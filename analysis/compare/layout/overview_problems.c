@@ -22,7 +22,7 @@ static struct overview_cell in_runs(const struct overview *o, uint32_t group, ui
 
 static void describe_storms(const struct overview *o, uint32_t group, struct overview_cell *cell)
 {
-    const struct problem_sums *p = &o->verdict->sums[group];
+    const struct problem_sums *p = &o->answer->sums[group];
     if (p->runs < o->groups->groups[group].runs)
         *cell = (struct overview_cell){"n/a", .order = (double) NAN, .remarks = REMARK(NOT_STORED)};
     if (cell->is_problem)
@@ -33,8 +33,8 @@ static void describe_storms(const struct overview *o, uint32_t group, struct ove
 static void describe_split_brain(const struct overview *o, uint32_t group,
                                  struct overview_cell *cell)
 {
-    const double time = o->verdict->facts[group].overlap_time;
-    const double all_runs = (double) o->verdict->problems[group].runs;
+    const double time = o->answer->facts[group].overlap_time;
+    const double all_runs = (double) o->answer->problems[group].runs;
     if (time == 0)
         return;
     cell->detail = arena_format(o->arena, "%s per run", phrase_seconds(time / all_runs).text);
@@ -46,7 +46,7 @@ static void describe_split_brain(const struct overview *o, uint32_t group,
 static void describe_late_writes(const struct overview *o, uint32_t group,
                                  struct overview_cell *cell)
 {
-    const struct variant_facts *facts = &o->verdict->facts[group];
+    const struct variant_facts *facts = &o->answer->facts[group];
     if (!cell->is_problem) {
         *cell = in_runs(o, group, facts->late_runs);
         cell->is_problem = false;
@@ -60,26 +60,26 @@ static void describe_late_writes(const struct overview *o, uint32_t group,
 static void describe_lost_writes(const struct overview *o, uint32_t group,
                                  struct overview_cell *cell)
 {
-    if (cell->is_problem || o->verdict->facts[group].counts_lost_writes)
+    if (cell->is_problem || o->answer->facts[group].counts_lost_writes)
         return;
     *cell = (struct overview_cell){"n/a", .order = (double) NAN, .remarks = REMARK(NO_LOG)};
-    if (verdict_hides_lost_writes(o->verdict, o->groups->count, group))
+    if (answer_hides_lost_writes(o->answer, o->groups->count, group))
         cell->finding = (struct cell_finding){LABEL_LOST_WRITES " not measured", SEVERITY_DOUBT};
 }
 
 static void describe_false_failovers(const struct overview *o, uint32_t group,
                                      struct overview_cell *cell)
 {
-    const struct rate *rate = &o->verdict->facts[group].rate;
-    if (!o->verdict->facts[group].shows_rate) {
+    const struct rate *rate = &o->answer->facts[group].rate;
+    if (!o->answer->facts[group].shows_rate) {
         /* Beside a rate, "none" would claim more than these runs show. */
         for (uint32_t i = 0; i < o->row_count && !cell->is_problem; i++)
-            if (o->verdict->facts[i].shows_rate)
+            if (o->answer->facts[i].shows_rate)
                 *cell = (struct overview_cell){"-", .order = (double) NAN};
         return;
     }
     cell->value = arena_format(o->arena, "%s",
-                               rate_cell(rate, o->verdict->checks.objectives[0].rate_limit).text);
+                               rate_cell(rate, o->answer->checks.objectives[0].rate_limit).text);
     cell->order = rate->per_day.value;
     cell->remarks = 0;
 }
@@ -135,7 +135,7 @@ static void add_column(struct overview *o, struct overview_column column, enum s
 
 struct overview_column overview_false_failovers(const struct overview *o)
 {
-    const struct verdict *v = o->verdict;
+    const struct answer *v = o->answer;
     struct overview_column column
         = {v->has_rates ? "False failovers (estimated)" : "Runs with a false failover",
            NEED_ALWAYS,
@@ -154,7 +154,7 @@ struct overview_column overview_false_failovers(const struct overview *o)
 }
 
 /* Whether the column is worth showing although no variant has the problem. */
-static bool is_usual(const struct verdict *v, enum failure_mark mark)
+static bool is_usual(const struct answer *v, enum failure_mark mark)
 {
     if (mark == FAILURE_STORMS)
         return v->study.kind != STUDY_OF_ELECTION;
@@ -163,7 +163,7 @@ static bool is_usual(const struct verdict *v, enum failure_mark mark)
 
 void overview_add_problems(struct overview *o, bool has_usual)
 {
-    const struct verdict *v = o->verdict;
+    const struct answer *v = o->answer;
     struct overview_cell *cells = arena_array(o->arena, o->row_count, sizeof *cells);
     for (size_t k = 0; k < FAILURE_COLUMNS; k++) {
         const enum failure_mark mark = failure_columns[k].mark;
@@ -183,7 +183,7 @@ void overview_add_problems(struct overview *o, bool has_usual)
 
     /* Faults without effect also have a line below the table. */
     for (uint32_t i = 0; i < o->row_count; i++)
-        cells[i] = in_runs(o, i, verdict_runs_without_effect(v, o->groups, i));
+        cells[i] = in_runs(o, i, answer_runs_without_effect(v, o->groups, i));
     add_column(o, (struct overview_column){"fault had no effect", NEED_CONTEXT, .cells = cells},
                SEVERITY_DOUBT, false);
     for (uint32_t i = 0; i < o->row_count; i++)

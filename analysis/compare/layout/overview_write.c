@@ -56,7 +56,7 @@ static unsigned remarks_of_grid(const struct overview *o)
 /* The caveats that the reader gets. */
 static struct overview_notes caveats_of(const struct overview *o)
 {
-    const struct verdict *v = o->verdict;
+    const struct answer *v = o->answer;
     struct overview_notes notes = {.count = 0};
     for (unsigned i = 0; i < CAVEAT_COUNT; i++)
         if (v->caveats[i] != NULL && (o->has_all_notes || !v->is_minor[i]))
@@ -85,7 +85,7 @@ static const char *or_empty(const char *text)
 }
 
 struct cell_widths {
-    int value, verdict, both;
+    int value, answer, both;
 };
 
 static struct cell_widths measure(const struct overview *o, const struct overview_column *column)
@@ -94,29 +94,29 @@ static struct cell_widths measure(const struct overview *o, const struct overvie
     for (uint32_t i = 0; i < o->row_count; i++) {
         const struct overview_cell *cell = &column->cells[o->rows[i]];
         w.value = larger(w.value, text_width(or_empty(cell->value)));
-        w.verdict = larger(w.verdict, text_width(or_empty(cell->verdict)));
+        w.answer = larger(w.answer, text_width(or_empty(cell->answer)));
     }
-    w.both = w.value + w.verdict + (w.value > 0 && w.verdict > 0 ? GAP : 0);
+    w.both = w.value + w.answer + (w.value > 0 && w.answer > 0 ? GAP : 0);
     return w;
 }
 
 static void add_cell(struct grid *g, const struct overview_cell *cell, int value_width,
                      struct palette p)
 {
-    const char *text = cell->verdict != NULL ? cell->verdict : or_empty(cell->value);
-    if (cell->value != NULL && cell->verdict != NULL)
+    const char *text = cell->answer != NULL ? cell->answer : or_empty(cell->value);
+    if (cell->value != NULL && cell->answer != NULL)
         text = arena_format(g->arena, "%s%*s%s", cell->value,
                             larger(value_width + GAP - text_width(cell->value), 1), "",
-                            cell->verdict);
+                            cell->answer);
     const char *colour = cell->is_problem ? p.bad : "";
-    if (!cell->is_problem && cell->verdict != NULL)
-        colour = strcmp(cell->verdict, "PASS") == 0 ? p.good : p.doubt;
+    if (!cell->is_problem && cell->answer != NULL)
+        colour = strcmp(cell->answer, "PASS") == 0 ? p.good : p.doubt;
     if (*colour != '\0')
         text = arena_format(g->arena, "%s%s%s", colour, text, p.plain);
     /* Cells hold no text of users. HTML has no gap to keep "0" apart from "too few runs". */
     const char *markup = cell->is_problem ? arena_format(g->arena, "<mark>%s</mark>", text) : NULL;
-    if (markup == NULL && cell->value != NULL && cell->verdict != NULL)
-        markup = arena_format(g->arena, "%s · %s", cell->value, cell->verdict);
+    if (markup == NULL && cell->value != NULL && cell->answer != NULL)
+        markup = arena_format(g->arena, "%s · %s", cell->value, cell->answer);
     GRID_CELL(g, .text = text, .note = cell->detail, .markup = markup,
               .order = isnan(cell->order) ? "" : arena_format(g->arena, "%.12g", cell->order));
 }
@@ -212,7 +212,7 @@ static void write_part(FILE *out, const struct overview *o, size_t first, enum g
     struct grid g = {o->arena, alignment, .heading_count = 1, .sortable = true, .labelled = true};
     for (size_t c = 0; c < count; c++) {
         const struct cell_widths w = measure(o, &columns[c]);
-        alignment[c + 1] = w.verdict > 0 || columns[c].need == NEED_INTERVAL ? 'l' : 'r';
+        alignment[c + 1] = w.answer > 0 || columns[c].need == NEED_INTERVAL ? 'l' : 'r';
         headings[c + 1] = columns[c].heading;
         widths[c + 1] = column_width(columns[c].heading, w.both, wraps);
         value_widths[c] = form == GRID_AS_TEXT ? w.value : 0;
@@ -250,7 +250,7 @@ static void add_signs(struct overview *o, enum grid_form form)
         const char **signs = (const char **) arena_array(o->arena, count, sizeof *signs);
         int width = 0;
         for (uint32_t i = 0; i < count; i++) {
-            signs[i] = marks_signs(o->arena, o->verdict, i, c->cells[i].has_star);
+            signs[i] = marks_signs(o->arena, o->answer, i, c->cells[i].has_star);
             width = larger(width, form == GRID_AS_TEXT ? (int) strlen(signs[i]) : 0);
         }
         for (uint32_t i = 0; i < count; i++) {
@@ -294,7 +294,7 @@ static void write_line(FILE *out, enum grid_form form, const char *before, const
 
 static void write_headlines(FILE *out, const struct overview *o, enum grid_form form)
 {
-    const struct headlines *h = &o->verdict->headlines;
+    const struct headlines *h = &o->answer->headlines;
     int width = 0;
     for (unsigned i = 0; i < h->count; i++)
         width = larger(width, text_width(h->all[i].label) + 1 + GAP);
@@ -315,7 +315,7 @@ static void write_headlines(FILE *out, const struct overview *o, enum grid_form 
 
 static void write_answer(FILE *out, const struct overview *o, enum grid_form form)
 {
-    const struct verdict *v = o->verdict;
+    const struct answer *v = o->answer;
     const bool is_markdown = form == GRID_AS_MARKDOWN;
     write_line(out, form, "**", v->sentence, "**");
     if (is_markdown && v->detail_count + v->headlines.count > 0)
@@ -331,7 +331,7 @@ static unsigned write_columns(FILE *out, const struct overview *whole, enum grid
 {
     if (whole->is_comparison)
         overview_write_title(out, form,
-                             phrase_format("Variants (%s)", verdict_runs(whole->groups).text).text);
+                             phrase_format("Variants (%s)", answer_runs(whole->groups).text).text);
     const bool has_width = form == GRID_AS_TEXT && text_columns() != INT_MAX;
     const int width = has_width ? text_columns() : PIPE_COLUMNS;
     const struct overview o = fitted(whole, form, form == GRID_AS_MARKDOWN ? INT_MAX : width);
@@ -356,10 +356,10 @@ static void write_notes(FILE *out, enum grid_form form, struct overview_notes no
 /* A command is never wrapped. */
 static void write_example(FILE *out, const struct overview *o, enum grid_form form)
 {
-    if (o->verdict->example != NULL && form == GRID_AS_TEXT)
-        fprintf(out, "See one: %s\n", o->verdict->example);
-    if (o->verdict->why_command != NULL && form == GRID_AS_TEXT)
-        fprintf(out, "Ask why: %s\n", o->verdict->why_command);
+    if (o->answer->example != NULL && form == GRID_AS_TEXT)
+        fprintf(out, "See one: %s\n", o->answer->example);
+    if (o->answer->why_command != NULL && form == GRID_AS_TEXT)
+        fprintf(out, "Ask why: %s\n", o->answer->why_command);
 }
 
 void overview_write(FILE *out, const struct overview *whole, enum grid_form form)
@@ -381,9 +381,9 @@ void overview_write(FILE *out, const struct overview *whole, enum grid_form form
 static struct overview_notes write_values(FILE *out, const struct overview *whole,
                                           enum grid_form form, bool has_warned)
 {
-    struct verdict v = *whole->verdict;
+    struct answer v = *whole->answer;
     struct overview o = *whole;
-    o.verdict = &v;
+    o.answer = &v;
     if (has_warned && v.unfairness != NULL)
         v.caveats[CAVEAT_UNFAIR] = arena_format(o.arena, "%s: see the warnings.", v.unfairness);
     if (overview_has_named_grid(&o))
@@ -412,7 +412,7 @@ static bool fits_screen(const struct overview *o, bool has_warned)
 {
     struct builder b;
     unsigned lines = has_warned ? NEXT_STEP_LINES : 0;
-    if (o->verdict->checks.variants_with[CHECK_FAILED] > 0)
+    if (o->answer->checks.variants_with[CHECK_FAILED] > 0)
         lines += FAILURE_LINES;
     write_short(builder_open(&b, o->arena), o, has_warned);
     for (const char *at = builder_close(&b); *at != '\0'; at++)
@@ -423,17 +423,17 @@ static bool fits_screen(const struct overview *o, bool has_warned)
 bool overview_exceeds_screen(const struct overview *whole)
 {
     return overview_has_series_columns(whole)
-           && factors_first(&whole->verdict->factors, FACTOR_PANEL) != NULL
+           && factors_first(&whole->answer->factors, FACTOR_PANEL) != NULL
            && !fits_screen(whole, true);
 }
 
 void overview_write_short(FILE *out, const struct overview *whole, bool has_warned)
 {
-    struct verdict verdict = *whole->verdict;
+    struct answer answer = *whole->answer;
     struct overview o = *whole;
-    o.verdict = &verdict;
+    o.answer = &answer;
     bool can_shrink = overview_has_series_columns(&o);
     while (can_shrink && !fits_screen(&o, has_warned))
-        can_shrink = verdict_fix_factor(&verdict, o.groups, o.arena);
+        can_shrink = answer_fix_factor(&answer, o.groups, o.arena);
     write_short(out, &o, has_warned);
 }

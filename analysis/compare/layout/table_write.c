@@ -209,31 +209,31 @@ static void print_csv(const struct table *t, const struct table_row *base, bool 
 }
 
 void table_print_json(struct json *j, const struct table *t, const struct table_row *base,
-                      const struct verdict *verdict, bool decides, const struct excused *excused)
+                      const struct answer *answer, bool decides, const struct excused *excused)
 {
     static const char *const kinds[] = {"mean", "quantile", "max"};
     struct number numbers[NUMBERS_MAX];
     json_begin(j, NULL, '{');
     json_text(j, "metric", t->metric->name);
     json_text(j, "estimate_is", kinds[t->kind]);
-    const uint32_t choice = verdict->outcome.choice;
+    const uint32_t choice = answer->outcome.choice;
     if (decides)
-        verdict_put_choice(j, verdict, choice != GROUP_NONE ? t->rows[choice].variant : NULL);
+        answer_put_choice(j, answer, choice != GROUP_NONE ? t->rows[choice].variant : NULL);
     json_begin(j, "variants", '[');
     for (size_t i = 0; i < t->count; i++) {
         unsigned count = numbers_of(t, &t->rows[i], base, numbers);
         json_begin(j, NULL, '{');
         json_text(j, "variant", t->rows[i].variant);
         if (decides) {
-            json_bool(j, "star", verdict->outcome.standings[i].has_star);
-            verdict_put_rate(j, verdict, (uint32_t) i);
+            json_bool(j, "star", answer->outcome.standings[i].has_star);
+            answer_put_rate(j, answer, (uint32_t) i);
         }
         for (unsigned k = 0; k < count; k++)
             if (numbers[k].known && numbers[k].seed != NULL)
                 json_unsigned(j, numbers[k].name, *numbers[k].seed);
             else
                 json_real(j, numbers[k].name, numbers[k].known, numbers[k].value);
-        objectives_put(j, &verdict->checks.objectives[i]);
+        objectives_put(j, &answer->checks.objectives[i]);
         if (excused[i].known_runs > 0)
             excused_write_json(j, &excused[i]);
         json_end(j, '}');

@@ -3,7 +3,7 @@
 #define CONCLAVE_COMPARE_LAYOUT_TABLE_WRITE_H
 
 #include "analysis/base/json.h"
-#include "analysis/compare/answer/verdict.h"
+#include "analysis/compare/answer/answer.h"
 #include "analysis/problems/excused.h"
 
 enum table_form {
@@ -18,6 +18,6 @@ void table_print(const struct table *t, const struct table_row *base, enum table
                  bool first);
 /* `excused` has an entry for each row. If the metric `decides`, the object has the choice. */
 void table_print_json(struct json *j, const struct table *t, const struct table_row *base,
-                      const struct verdict *verdict, bool decides, const struct excused *excused);
+                      const struct answer *answer, bool decides, const struct excused *excused);
 
 #endif

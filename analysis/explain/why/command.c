@@ -27,7 +27,7 @@
 
 /* ---- The answer ------------------------------------------------------------------------------ */
 
-struct answer {
+struct why_report {
     const struct why_request *request;
     const struct run_record *record;
     const struct scenario *counterfactual; /* the changed scenario of --twin, or NULL */
@@ -40,7 +40,7 @@ struct answer {
     struct why_screen *screen; /* NULL for JSON, and for a part that the user has chosen */
 };
 
-static bool compare_with(const struct answer *a)
+static bool compare_with(const struct why_report *a)
 {
     struct election_diff diff;
     if (!election_diff_find(a->record, a->counterfactual, a->events_max, &diff, a->failure))
@@ -54,7 +54,7 @@ static bool compare_with(const struct answer *a)
 }
 
 /* Whether the failed goal is about the elections after the start, and the run has none. */
-static bool lacks_election(const struct answer *a)
+static bool lacks_election(const struct why_report *a)
 {
     const struct run_result *r = &a->record->result;
     const enum subject subject = a->overview->scope.subject;
@@ -64,7 +64,7 @@ static bool lacks_election(const struct answer *a)
 }
 
 /* If outages are the problem, one of them is explained, however ordinary it is. */
-static uint32_t find_outage(const struct answer *a)
+static uint32_t find_outage(const struct why_report *a)
 {
     const struct why_overview *o = a->overview;
     const bool is_of_outages = subject_is_outages(o->scope.subject);
@@ -87,7 +87,7 @@ static uint32_t find_outage(const struct answer *a)
 }
 
 /* If the problem is a total, one outage explains only a part of it. */
-static bool explain_other_outages(const struct answer *a, uint32_t outage)
+static bool explain_other_outages(const struct why_report *a, uint32_t outage)
 {
     const enum subject subject = a->overview->scope.subject;
     const struct metric_traits failed = user_goal_traits(&a->overview->goals, a->overview->failed);
@@ -97,7 +97,7 @@ static bool explain_other_outages(const struct answer *a, uint32_t outage)
 }
 
 /* Scripts find a long outage in the JSON even if it is no part of the worst problem. */
-static bool explain_main_outage(const struct answer *a, const struct why_election *found)
+static bool explain_main_outage(const struct why_report *a, const struct why_election *found)
 {
     const struct scope whole_run = scope_of(a->record, OF_NOTHING);
     uint32_t outage = find_outage(a);
@@ -118,7 +118,7 @@ static bool shows_breakdown(const struct why_overview *overview, const struct br
 }
 
 /* Only the explanation of the worst problem has a fix. */
-static bool put_fix(const struct answer *a, struct prevention *prevention)
+static bool put_fix(const struct why_report *a, struct prevention *prevention)
 {
     *prevention = (struct prevention){.prevented = 0};
     if (why_is_narrowed(a->request) || a->request->skips_advice)
@@ -135,7 +135,7 @@ static bool put_fix(const struct answer *a, struct prevention *prevention)
 }
 
 /* For sentences that have no shorter form. */
-static FILE *how_of(const struct answer *a)
+static FILE *how_of(const struct why_report *a)
 {
     return why_section(a->screen, SECTION_HOW);
 }
@@ -147,7 +147,7 @@ struct steps {
 };
 
 /* The steps name the faults. Contributors that need none come before them. */
-static void print_safety(const struct answer *a, const struct safety_explained *safety)
+static void print_safety(const struct why_report *a, const struct safety_explained *safety)
 {
     const struct contributor_findings *contributors = &a->overview->of_safety;
     if (!contributors->keeps_faults)
@@ -159,7 +159,7 @@ static void print_safety(const struct answer *a, const struct safety_explained *
     why_overview_print_causes(a->out, a->record, a->overview, true);
 }
 
-static void print_steps(const struct answer *a, struct steps steps)
+static void print_steps(const struct why_report *a, struct steps steps)
 {
     const struct why_overview *overview = a->overview;
     if (a->json != NULL && !why_is_narrowed(a->request))
@@ -174,7 +174,7 @@ static void print_steps(const struct answer *a, struct steps steps)
         print_safety(a, steps.safety);
 }
 
-static bool election_as_json(const struct answer *a, struct steps steps,
+static bool election_as_json(const struct why_report *a, struct steps steps,
                              const struct why_election *found)
 {
     struct prevention prevention;
@@ -196,7 +196,7 @@ static bool election_as_json(const struct answer *a, struct steps steps,
     return true;
 }
 
-static bool election_as_text(const struct answer *a, struct steps steps,
+static bool election_as_text(const struct why_report *a, struct steps steps,
                              const struct why_election *found)
 {
     print_steps(a, steps);
@@ -213,13 +213,13 @@ static bool election_as_text(const struct answer *a, struct steps steps,
 }
 
 /* The JSON has this inside the object of the election. */
-static bool print_counterfactual(const struct answer *a)
+static bool print_counterfactual(const struct why_report *a)
 {
     return a->json != NULL || a->counterfactual == NULL || compare_with(a);
 }
 
 /* `steps` come first. */
-static bool explain_one_election(const struct answer *a, struct steps steps)
+static bool explain_one_election(const struct why_report *a, struct steps steps)
 {
     struct why_election found;
     bool good = why_election_find(&a->overview->scope, a->request->election, a->overview->focus,
@@ -233,7 +233,7 @@ static bool explain_one_election(const struct answer *a, struct steps steps)
     return good;
 }
 
-static bool explain_stale_leader(const struct answer *a)
+static bool explain_stale_leader(const struct why_report *a)
 {
     struct chain chain;
     const bool good = safety_explain_stale_leader(a->record, &chain, a->failure);
@@ -249,7 +249,7 @@ static bool explain_stale_leader(const struct answer *a)
 
 /* Whether the problem is that no write succeeded. A write outage begins only after a success, and
  * the start of the cluster would be the wrong explanation. */
-static bool has_no_row_for_outage(const struct answer *a)
+static bool has_no_row_for_outage(const struct why_report *a)
 {
     const struct run_result *r = &a->record->result;
     const enum subject subject = a->overview->scope.subject;
@@ -263,7 +263,7 @@ static bool has_no_row_for_outage(const struct answer *a)
 
 /* A run without a safety problem. The text of an outage includes its election, so the text needs
  * only one of them. The JSON always has the key `election`. */
-static bool explain_by_default(const struct answer *a)
+static bool explain_by_default(const struct why_report *a)
 {
     if (a->json != NULL)
         return explain_one_election(a, (struct steps){0});
@@ -290,7 +290,7 @@ static bool explain_by_default(const struct answer *a)
            && explain_other_outages(a, outage);
 }
 
-static bool explain_steps(const struct answer *a, struct steps steps)
+static bool explain_steps(const struct why_report *a, struct steps steps)
 {
     const bool asked = a->request->violation != NULL;
     /* An unrelated election would distract a reader, but scripts rely on its keys. */
@@ -314,7 +314,7 @@ static bool explain_steps(const struct answer *a, struct steps steps)
 }
 
 /* --election or --outage */
-static bool explain_part(const struct answer *a)
+static bool explain_part(const struct why_report *a)
 {
     const uint64_t *outage = a->request->outage;
     if (outage != NULL
@@ -328,7 +328,7 @@ static bool explain_part(const struct answer *a)
 }
 
 /* A violation is often the cause of the failed step, so its explanation follows. */
-static bool explain_failed_step(const struct answer *a)
+static bool explain_failed_step(const struct why_report *a)
 {
     struct why_violation violation;
     const bool is_broken = run_record_broken(a->record) > 0;
@@ -342,7 +342,7 @@ static bool explain_failed_step(const struct answer *a)
     return true;
 }
 
-static bool explain_violation(const struct answer *a)
+static bool explain_violation(const struct why_report *a)
 {
     struct why_violation violation;
     const uint64_t number = a->request->violation != NULL ? *a->request->violation : 1;
@@ -350,7 +350,7 @@ static bool explain_violation(const struct answer *a)
            && explain_steps(a, (struct steps){.violation = &violation});
 }
 
-static bool explain_safety(const struct answer *a)
+static bool explain_safety(const struct why_report *a)
 {
     struct safety_explained safety;
     const bool good
@@ -361,7 +361,7 @@ static bool explain_safety(const struct answer *a)
     return good;
 }
 
-static bool explain_run(const struct answer *a)
+static bool explain_run(const struct why_report *a)
 {
     switch (why_topic_of(a->request, a->record, a->overview)) {
     case WHY_ASKED_PART:
@@ -378,7 +378,7 @@ static bool explain_run(const struct answer *a)
     sim_unreachable();
 }
 
-static const char *next_of(const struct answer *a, struct run_advice *advice)
+static const char *next_of(const struct why_report *a, struct run_advice *advice)
 {
     struct arena *arena = &a->overview->arena;
     const char *fix = advice != NULL ? run_advice_options(advice) : NULL;
@@ -387,7 +387,7 @@ static const char *next_of(const struct answer *a, struct run_advice *advice)
     return a->screen->has_problem ? NULL : next_more_seeds(arena, a->record->scenario);
 }
 
-static bool print_fix(const struct answer *a, struct run_advice **advice)
+static bool print_fix(const struct why_report *a, struct run_advice **advice)
 {
     /* The search for a fix takes seconds. text_out() only passes its lines on to stdout. */
     (void) fflush(text_out());
@@ -403,7 +403,7 @@ static bool print_fix(const struct answer *a, struct run_advice **advice)
 }
 
 /* The answer without an option, as text. It is printed also if it ends with a failure. */
-static bool explain_on_screen(struct answer a)
+static bool explain_on_screen(struct why_report a)
 {
     const struct why_request *request = a.request;
     const enum why_topic topic = why_topic_of(request, a.record, a.overview);
@@ -435,7 +435,7 @@ static bool explain_on_screen(struct answer a)
     return good;
 }
 
-static bool find_overview(const struct answer *a)
+static bool find_overview(const struct why_report *a)
 {
     if (!why_overview_find(a->record, a->options, a->overview, a->failure))
         return false;
@@ -459,8 +459,8 @@ static enum exit_status explain(const struct why_request *request, struct run_re
     if (status != EXIT_WELL)
         return status;
     const struct goal_options options = {.unwanted = unwanted, .unwanted_text = request->unwanted};
-    const struct answer a = {request,   record, counterfactual, events_max, &options,
-                             &overview, j,      &failure,       text_out(), NULL};
+    const struct why_report a = {request,   record, counterfactual, events_max, &options,
+                                 &overview, j,      &failure,       text_out(), NULL};
     const bool is_plain = !request->json && !why_is_narrowed(request);
     bool good = run_find_tail(record, &failure) && find_overview(&a);
     const bool explains

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "analysis/base/join.h"
+#include "analysis/compare/answer/answer.h"
 #include "analysis/compare/answer/marks.h"
-#include "analysis/compare/answer/verdict.h"
 #include "analysis/plot/board/reading.h"
 #include "analysis/plot/colours.h"
 #include "analysis/plot/legend.h"
@@ -108,7 +108,7 @@ static double size_in_run(const struct board_reading *r, unsigned i, unsigned ki
 {
     const struct plot_run *run = &r->plan->runs->runs[i];
     const double *of = r->scores[i]->of;
-    const struct variant_facts *facts = &r->plan->runs->verdict->facts[run->group];
+    const struct variant_facts *facts = &r->plan->runs->answer->facts[run->group];
     const bool is_down = of[SCORE_STAYS_DOWN] > 0;
     const bool stays_down
         = run->never_led
@@ -217,7 +217,7 @@ static unsigned count_problem(const struct board_reading *r, unsigned kind, stru
 /* Where rates decide, a variant can have too many false failovers although its runs had none. */
 static unsigned count_high_rates(const struct board_reading *r)
 {
-    const struct verdict *v = r->plan->runs->verdict;
+    const struct answer *v = r->plan->runs->answer;
     unsigned cells = 0;
     for (const struct caveats *c = r->caveats; c < r->caveats + board_cell_count(r->board); c++)
         cells += c->runs > 0 && marks_runs(v, c->run->group, FAILURE_FALSE_FAILOVERS) > 0;
@@ -226,7 +226,7 @@ static unsigned count_high_rates(const struct board_reading *r)
 
 void failures_count(struct board_reading *r)
 {
-    const bool has_rates = r->plan->runs->verdict->has_rates && !r->board->divides_variants;
+    const bool has_rates = r->plan->runs->answer->has_rates && !r->board->divides_variants;
     unsigned cells = 0;
     bool has_split_brain = false;
     for (unsigned at = 0; at < board_cell_count(r->board); at++) {
@@ -255,7 +255,7 @@ void failures_count(struct board_reading *r)
 
 bool failures_have_rates(const struct board_reading *r)
 {
-    return !r->board->divides_variants && rates_exist(r->plan->runs->verdict);
+    return !r->board->divides_variants && rates_exist(r->plan->runs->answer);
 }
 
 static void take_rate(const struct board_reading *r, struct board_cell *cell,
@@ -269,7 +269,7 @@ static void take_rate(const struct board_reading *r, struct board_cell *cell,
     cell->has_interval = rate_has_upper_end(rate);
     cell->fails = own.is_objective && rate_is_clearly_too_high(rate, own);
     cell->text
-        = chart_words(r->chart, "%s%s", rate_cell(rate, rates_unit(r->plan->runs->verdict)).text,
+        = chart_words(r->chart, "%s%s", rate_cell(rate, rates_unit(r->plan->runs->answer)).text,
                       cell->fails ? " FAIL" : "");
     if (!rate_has_hits(rate) && r->board->has_curves)
         chart_caution(r->chart,
@@ -329,7 +329,7 @@ static const char *name_unestimated(const struct board_reading *r)
 
 struct board_panel failures_rates(const struct board_reading *r)
 {
-    const struct verdict *v = r->plan->runs->verdict;
+    const struct answer *v = r->plan->runs->answer;
     const unsigned count = board_cell_count(r->board);
     struct board_panel panel = {PANEL_RATE,
                                 board_words(r->chart, "False failovers"),

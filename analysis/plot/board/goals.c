@@ -2,7 +2,7 @@
  * a failure that no panel shows. */
 #include <string.h>
 
-#include "analysis/compare/answer/verdict.h"
+#include "analysis/compare/answer/answer.h"
 #include "analysis/plot/board/reading.h"
 
 struct unshown { /* the failed goals that no panel shows */
@@ -99,7 +99,7 @@ static void tell_expectation(const struct board_reading *r, const struct checks 
 
 void goals_tell_missed(const struct board_reading *r)
 {
-    const struct checks *checks = &r->plan->runs->verdict->checks;
+    const struct checks *checks = &r->plan->runs->answer->checks;
     struct unshown unshown = {0};
     for (uint32_t group = 0; group < r->plan->runs->groups->count; group++)
         for (size_t i = 0; i < r->plan->objectives[group].count; i++)

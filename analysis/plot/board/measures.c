@@ -41,7 +41,7 @@ bool measure_read(const struct board_reading *r, uint32_t metric, struct points 
                          .objectives = plan->objectives, .facets = &plan->factors};
     if (!points_read(r->database, p, metric, r->chart, r->failure))
         return false;
-    /* A narrower interval than that of the verdict would seem to contradict it. */
+    /* A narrower interval than that of the answer would seem to contradict it. */
     if (!r->request->has_interval && objective_of(p) == NULL)
         table_set_intervals(&p->table, INTERVAL_STANDARD);
     return true;
@@ -122,11 +122,11 @@ static struct board_cell cell_of(const struct board_reading *r, const struct poi
     take_value(&p->table, row, &cell);
     cell.fails = limit.result == OBJECTIVE_FAIL;
     const char *doubt = p->caveats[at].untested > p->caveats[at].never_led ? "†" : "";
-    const char *verdict = cell.fails ? " FAIL" : is_undecided ? " ?" : "";
+    const char *answer = cell.fails ? " FAIL" : is_undecided ? " ?" : "";
     /* At the end of a curve, it would seem to hold for all points. */
     if (!isnan(limit.value) && limit.result == OBJECTIVE_PASS && !r->board->has_curves)
-        verdict = " PASS";
-    cell.text = chart_words(chart, "%s%s%s", value_words(&p->table, row).text, doubt, verdict);
+        answer = " PASS";
+    cell.text = chart_words(chart, "%s%s%s", value_words(&p->table, row).text, doubt, answer);
     cell.sign = chart_words(chart, "%s%s%s", caveats_bound(chart, cell.is_bound), doubt,
                             cell.fails     ? "×"
                             : is_undecided ? "?"

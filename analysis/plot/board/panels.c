@@ -138,7 +138,7 @@ static bool has_room(const struct board *b)
  * only if it is too high. */
 static bool shows_rates(const struct board_reading *r)
 {
-    const struct verdict *v = r->plan->runs->verdict;
+    const struct answer *v = r->plan->runs->answer;
     for (uint32_t i = 0; i < v->count && failures_have_rates(r); i++)
         if (v->facts[i].shows_rate && rates_have_number(v, &v->facts[i].rate)
             && (v->has_rates || marks_runs(v, i, FAILURE_FALSE_FAILOVERS) > 0))
@@ -165,7 +165,7 @@ static bool add_main(struct board_reading *r)
         good = add_if(r, r->plan->metrics[i], always);
     if (r->plan->metric_count > 0)
         return good;
-    if (shows_rates(r) && r->plan->runs->verdict->has_rates && r->board->choice != UINT_MAX)
+    if (shows_rates(r) && r->plan->runs->answer->has_rates && r->board->choice != UINT_MAX)
         good = add_if(r, metric_of("failover_time.p50"), has_all_values);
     if (good && r->board->panel_count > 0)
         return read_outages(r);
@@ -217,7 +217,7 @@ static bool needs_share(const struct board *b, const struct board_problem *p, bo
 static bool add_second(const struct board_reading *r)
 {
     struct board *b = r->board;
-    const struct verdict *v = r->plan->runs->verdict;
+    const struct answer *v = r->plan->runs->answer;
     const struct board_problem *worst = worst_problem(r);
     const bool needs_rates = shows_rates(r) || (worst != NULL && worst->has_rates);
     if (has_room(b) && shows_rates(r) && choice_compares_timeouts(v->entrants, v->count))

@@ -2,8 +2,8 @@
 
 #include <string.h>
 
+#include "analysis/compare/answer/answer.h"
 #include "analysis/compare/answer/marks.h"
-#include "analysis/compare/answer/verdict.h"
 
 #define FACETS_MAX 16u
 #define ROWS_MAX 120u
@@ -245,7 +245,7 @@ static void drop_groups(struct plot_runs *runs, const bool *is_dropped)
     runs->count = kept;
 }
 
-static void tell_fixed(struct chart *chart, const struct factors *f, const struct verdict *v)
+static void tell_fixed(struct chart *chart, const struct factors *f, const struct answer *v)
 {
     unsigned unsafe = 0;
     if (factors_first(f, FACTOR_FIXED) == NULL)
@@ -330,7 +330,7 @@ void plan_group(struct board_plan *plan, struct chart *chart)
     const bool *repeats = merge_names(plan, &chart->arena);
     while (!has_room(plan) && factors_fix_last(f, plan->kept))
         continue;
-    tell_fixed(chart, f, runs->verdict);
+    tell_fixed(chart, f, runs->answer);
     if (repeats != NULL) {
         chart_note(chart, "Variants with identical runs are drawn once.");
         drop_groups(runs, repeats);

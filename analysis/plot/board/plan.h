@@ -16,8 +16,8 @@ struct board_plan {
     unsigned metric_count; /* 0: the data choose the panels */
     enum chart_log x_log, y_log;
     const struct objective_verdicts *objectives; /* by group */
-    const struct verdict *verdict; /* NULL: the user's own view, which gets no answer */
-    bool shows_timeouts;           /* the verdict has put them on the x axis */
+    const struct answer *answer;   /* NULL: the user's own view, which gets no answer */
+    bool shows_timeouts;           /* the answer has put them on the x axis */
     bool has_guides;               /* for growth with n, n log n and n², whatever the metric */
 };
 
@@ -42,7 +42,7 @@ bool plan_curves(struct board_plan *plan, const struct plot_request *request, st
                  struct failure *failure);
 
 /* Divides the runs into series and facets. Leaves out the variants that only repeat others, or that
- * find no room, and says so in the chart. The runs must have their verdict. */
+ * find no room, and says so in the chart. The runs must have their answer. */
 void plan_group(struct board_plan *plan, struct chart *chart);
 
 #endif

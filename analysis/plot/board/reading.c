@@ -5,7 +5,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/compare/answer/verdict.h"
+#include "analysis/compare/answer/answer.h"
 #include "analysis/plot/board/layout.h"
 #include "analysis/plot/legend.h"
 #include "analysis/rate/words.h"
@@ -407,7 +407,7 @@ static bool apply_wishes(const struct board_reading *r)
 
 static unsigned find_choice(const struct board_reading *r)
 {
-    const struct verdict *v = r->plan->verdict;
+    const struct answer *v = r->plan->answer;
     if (v == NULL || v->count < 2 || r->board->divides_variants)
         return UINT_MAX;
     for (unsigned at = 0; at < board_cell_count(r->board); at++)
@@ -418,7 +418,7 @@ static unsigned find_choice(const struct board_reading *r)
 
 static void note_choice(const struct board_reading *r)
 {
-    const struct verdict *v = r->plan->verdict;
+    const struct answer *v = r->plan->answer;
     if (r->board->choice == UINT_MAX)
         return;
     if (r->board->has_curves)
@@ -454,7 +454,7 @@ bool board_read(struct database *database, struct board_plan *plan,
                                 "the values of %s are no numbers, so their axis cannot be "
                                 "logarithmic; use --log y or none",
                                 plan->x.key);
-    if (runs_verdict(database, plan->runs, failure) == NULL)
+    if (runs_answer(database, plan->runs, failure) == NULL)
         return false;
     plan_group(plan, chart);
     b->series_count = plan->runs->series_count;

@@ -46,7 +46,7 @@ static const struct {
 static uint32_t variant_of(const void *context, int64_t run)
 {
     const struct evaluation *evaluation = context;
-    uint32_t group = groups_of(&evaluation->verdict.ends.complete, run);
+    uint32_t group = groups_of(&evaluation->answer.ends.complete, run);
     return group == GROUP_NONE ? GROUP_NONE : evaluation->variants[group];
 }
 
@@ -106,11 +106,11 @@ static bool read_answer(struct sweep *s, struct database *d, struct evaluation *
                         struct failure *failure)
 {
     const struct text_list asked = s->request->metrics;
-    const struct verdict_question question = {.metric = asked.count > 0 ? asked.texts[0] : NULL,
-                                              .is_shard = s->plan->shard_count > 1,
-                                              .view = s->request->view};
-    struct verdict *v = &evaluation->verdict;
-    if (!verdict_read(d, &evaluation->groups, &question, evaluation->arena, v, failure))
+    const struct answer_question question = {.metric = asked.count > 0 ? asked.texts[0] : NULL,
+                                             .is_shard = s->plan->shard_count > 1,
+                                             .view = s->request->view};
+    struct answer *v = &evaluation->answer;
+    if (!answer_read(d, &evaluation->groups, &question, evaluation->arena, v, failure))
         return false;
     struct run_sums *sums = s->series.sums;
     for (unsigned i = 0; i < s->plan->variant_count; i++) { /* the database also has these runs */

@@ -14,7 +14,7 @@ struct evaluation { /* all zero: it has no runs */
     struct arena *arena;
     struct run_groups groups;
     uint32_t *variants; /* by group: its variant in the plan */
-    struct verdict verdict;
+    struct answer answer;
     const char *choice;                     /* the variant that wins, or NULL; borrowed */
     struct table tables[EVALUATION_TABLES]; /* with a row for each variant of the plan */
     struct overview overview;               /* with a row for each group */

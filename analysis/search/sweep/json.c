@@ -41,14 +41,14 @@ static void add_variant(const struct sweep *s, const struct evaluation *evaluati
     json_text(j, "variant", s->plan->names[v]);
     bool has_star = false;
     uint32_t group = GROUP_NONE;
-    for (uint32_t i = 0; i < evaluation->verdict.count; i++) {
+    for (uint32_t i = 0; i < evaluation->answer.count; i++) {
         if (evaluation->variants[i] != v)
             continue;
-        has_star |= evaluation->verdict.outcome.standings[i].has_star;
+        has_star |= evaluation->answer.outcome.standings[i].has_star;
         group = i;
     }
     json_bool(j, "star", has_star);
-    verdict_put_rate(j, &evaluation->verdict, group);
+    answer_put_rate(j, &evaluation->answer, group);
     json_unsigned(j, "runs", s->series.ledgers[v].runs);
     json_unsigned(j, "broken_runs", s->series.ledgers[v].invariants.tally.failed);
     add_first(s, j, v, &s->series.ledgers[v].invariants.tally, "first_broken_seed",
@@ -93,9 +93,9 @@ void sweep_print_json(const struct sweep *s, const struct evaluation *evaluation
     json_bool(&j, "undecided", s->series.checks.is_undecided);
     const uint64_t bounding = passed ? s->series.checks.bounding_runs : 0;
     json_real(&j, "failure_bound", bounding > 0, share_ruled_out(bounding));
-    json_text(&j, "verdict", evaluation->verdict.text);
-    verdict_put_choice(&j, &evaluation->verdict, evaluation->choice);
-    json_text(&j, "metric", evaluation->verdict.metric);
+    json_text(&j, "verdict", evaluation->answer.text);
+    answer_put_choice(&j, &evaluation->answer, evaluation->choice);
+    json_text(&j, "metric", evaluation->answer.metric);
     add_problems(s, &j);
     checks_put_expectations(&j, &s->series.checks);
     json_begin(&j, "variants", '[');

@@ -100,7 +100,7 @@ static void print_variants(struct sweep *s, const struct evaluation *evaluation)
 {
     const uint32_t rows = evaluation->overview.row_count;
     if (rows == 0) {
-        text_line(evaluation->verdict.sentence);
+        text_line(evaluation->answer.sentence);
         return;
     }
     overview_write_short(text_out(), &evaluation->overview, true);
@@ -223,7 +223,7 @@ static const char *why_always_true(const struct scenario *sc, const struct ledge
     return NULL;
 }
 
-/* `stored` is the verdict on the database, which the table shows; or NULL. */
+/* `stored` is the answer on the database, which the table shows; or NULL. */
 static void judge_series(struct sweep *s, const struct checks *stored)
 {
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
@@ -296,7 +296,7 @@ static void tell_running(const struct sweep *s)
                 s->broken_runs, s->broken_runs == 1 ? "" : "s");
 }
 
-enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)
+enum exit_status sweep_answer(struct sweep *s, enum pool_end end)
 {
     tell_running(s);
     if (end == POOL_INTERRUPTED && s->until != NULL)
@@ -320,7 +320,7 @@ enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)
     struct evaluation evaluation = {0};
     struct failure failure = {0};
     bool read = !needs_evaluation(s) || evaluation_read(s, &evaluation, &failure);
-    judge_series(s, read && evaluation.groups.count > 0 ? &evaluation.verdict.checks : NULL);
+    judge_series(s, read && evaluation.groups.count > 0 ? &evaluation.answer.checks : NULL);
     if (read && (sweep_prints_causes(s) || s->request->json || s->request->junit != NULL))
         read = series_explain(&s->series, NULL, &failure);
     const char *reason = failure_of(s);
@@ -340,15 +340,15 @@ enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)
 }
 
 /* The metrics come from the database, so only the expectations are left. */
-enum exit_status sweep_verdict_unstored(struct sweep *s, bool is_complete)
+enum exit_status sweep_answer_unstored(struct sweep *s, bool is_complete)
 {
     const enum exit_status status = cli_fail_with(&s->failure);
     (void) cli_say("%" PRIu64 " of %" PRIu64 " finished runs are stored",
                    s->before + s->queue.stored, s->before + s->series.done);
     struct evaluation none = {0};
     judge_series(s, NULL);
-    none.verdict.text = "Not all runs could be stored, so metrics and objectives are missing.";
-    (void) write_junit(s, none.verdict.text);
+    none.answer.text = "Not all runs could be stored, so metrics and objectives are missing.";
+    (void) write_junit(s, none.answer.text);
     if (s->request->json) {
         sweep_print_json(s, &none, false, stdout);
     } else if (is_complete) {

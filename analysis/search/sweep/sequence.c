@@ -1,5 +1,5 @@
 /* What the stored runs of `--runs auto` still need; see series_run_auto(). */
-#include "analysis/compare/answer/verdict.h"
+#include "analysis/compare/answer/answer.h"
 #include "analysis/search/sweep/sweep.h"
 #include "analysis/store/read/runs.h"
 #include "analysis/store/stored_rates.h"
@@ -65,21 +65,21 @@ static bool look(struct series *series, enum sequence_need *need)
     struct sweep *s = series->context;
     struct arena arena = {0};
     struct run_groups groups = {0};
-    struct verdict verdict;
+    struct answer answer;
     struct database *d = database_open(s->db, &s->failure);
     const bool has_groups = d != NULL && sweep_read_groups(s, d, &groups, &s->failure);
     const unsigned *variants = has_groups ? keep_reached(s, &groups, &arena) : NULL;
     const bool good = has_groups
-                      && verdict_read(d, &groups, &(struct verdict_question){.is_shard = true},
-                                      &arena, &verdict, &s->failure)
+                      && answer_read(d, &groups, &(struct answer_question){.is_shard = true},
+                                     &arena, &answer, &s->failure)
                       && stored_rates_write(s->store, d, &s->failure);
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         s->series.sums[v].is_decided = true;
     for (uint32_t i = 0; good && i < groups.count; i++) {
         struct run_sums *share = &s->series.sums[variants[i]];
-        const enum sequence_need own = verdict.needs_runs[i]
+        const enum sequence_need own = answer.needs_runs[i]
                                            ? SEQUENCE_NEEDS_DECISION
-                                           : checks_need(&verdict.checks, i, share->wanted);
+                                           : checks_need(&answer.checks, i, share->wanted);
         share->is_decided &= own == SEQUENCE_NEEDS_NOTHING;
         *need = own > *need ? own : *need;
     }

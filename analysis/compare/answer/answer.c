@@ -1,4 +1,4 @@
-#include "analysis/compare/answer/verdict.h"
+#include "analysis/compare/answer/answer.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -19,10 +19,10 @@
 struct deciding {
     struct database *database;
     const struct run_groups *groups;
-    const struct verdict_question *question;
+    const struct answer_question *question;
     const struct contenders *all;
     struct arena *arena;
-    struct verdict *verdict;
+    struct answer *answer;
     struct failure *failure;
 };
 
@@ -72,7 +72,7 @@ static uint32_t group_named(const struct run_groups *groups, const char *name)
  * best shown as a list. */
 static void arrange(const struct deciding *d)
 {
-    struct verdict *v = d->verdict;
+    struct answer *v = d->answer;
     v->grid = curves_of(&v->factors, d->groups, d->arena);
     v->curves = (struct curves){0};
     if (v->grid.key == NULL)
@@ -88,7 +88,7 @@ static void arrange(const struct deciding *d)
         v->curves = v->grid;
 }
 
-bool verdict_fix_factor(struct verdict *v, const struct run_groups *groups, struct arena *arena)
+bool answer_fix_factor(struct answer *v, const struct run_groups *groups, struct arena *arena)
 {
     if (v->grid.count == 0 || !factors_fix_last(&v->factors, NULL))
         return false;
@@ -96,7 +96,7 @@ bool verdict_fix_factor(struct verdict *v, const struct run_groups *groups, stru
     return true;
 }
 
-struct phrase verdict_runs(const struct run_groups *g)
+struct phrase answer_runs(const struct run_groups *g)
 {
     for (uint32_t i = 1; i < g->count; i++)
         if (g->groups[i].runs != g->groups[0].runs)
@@ -106,8 +106,7 @@ struct phrase verdict_runs(const struct run_groups *g)
 
 /* ---- The choice ------------------------------------------------------------------------------ */
 
-static struct outcome outcome_of(struct arena *arena, const struct verdict *v,
-                                 const struct table *t)
+static struct outcome outcome_of(struct arena *arena, const struct answer *v, const struct table *t)
 {
     struct entrant *entrants = arena_array(arena, v->count, sizeof *entrants);
     for (uint32_t i = 0; i < v->count; i++) {
@@ -124,7 +123,7 @@ static struct outcome outcome_of(struct arena *arena, const struct verdict *v,
     return o;
 }
 
-const bool *verdict_stars(struct arena *arena, const struct verdict *v, const struct table *t)
+const bool *answer_stars(struct arena *arena, const struct answer *v, const struct table *t)
 {
     const bool decides = strcmp(t->metric->name, v->metric) == 0;
     const struct outcome o = decides ? v->outcome : outcome_of(arena, v, t);
@@ -134,14 +133,14 @@ const bool *verdict_stars(struct arena *arena, const struct verdict *v, const st
     return stars;
 }
 
-void verdict_put_choice(struct json *j, const struct verdict *v, const char *choice)
+void answer_put_choice(struct json *j, const struct answer *v, const char *choice)
 {
     const enum no_choice reason = v->count > 0 ? v->outcome.no_choice : NO_CHOICE_INCOMPARABLE;
     json_text(j, "choice", choice);
     json_text(j, "no_choice", no_choice_keys[reason]);
 }
 
-void verdict_put_rate(struct json *j, const struct verdict *v, uint32_t group)
+void answer_put_rate(struct json *j, const struct answer *v, uint32_t group)
 {
     static const struct rate unknown;
     rate_put(j, group < v->count ? &v->facts[group].rate : &unknown,
@@ -155,9 +154,9 @@ static const struct metric_info *metric_of(const char *name)
 
 static bool read_failover(const struct deciding *d)
 {
-    struct verdict *v = d->verdict;
+    struct answer *v = d->answer;
     struct table t = {0};
-    const bool read = verdict_table(d->database, v, metric_of("failover_time.p50"), &t, d->failure);
+    const bool read = answer_table(d->database, v, metric_of("failover_time.p50"), &t, d->failure);
     const struct table_row *row = read ? &t.rows[v->outcome.choice] : NULL;
     if (read && row->count > 0)
         v->failover = arena_format(d->arena, "%s", table_value_text(&t, row).text);
@@ -174,7 +173,7 @@ static const char *obstacle_of(const struct deciding *d, const struct table *t, 
         return find_obstacle(d);
     if (d->all->doubt != NULL)
         return "some stored runs could not be repeated, so their settings are unknown";
-    if (!table_is_stored(t) && d->verdict->ends.complete.run_count > 0)
+    if (!table_is_stored(t) && d->answer->ends.complete.run_count > 0)
         return arena_format(d->arena, "the version that made these runs did not measure %s",
                             t->metric->name);
     return NULL;
@@ -183,18 +182,18 @@ static const char *obstacle_of(const struct deciding *d, const struct table *t, 
 static const char *why_command_of(const struct deciding *d)
 {
     struct builder b;
-    if (d->verdict->run_to_explain == 0)
+    if (d->answer->run_to_explain == 0)
         return NULL;
     FILE *out = builder_open(&b, d->arena);
     fputs("conclave why", out);
     shell_put_path(out, database_path(d->database));
-    fprintf(out, " %" PRId64, d->verdict->run_to_explain);
+    fprintf(out, " %" PRId64, d->answer->run_to_explain);
     return builder_close(&b);
 }
 
 static bool decide(const struct deciding *d, const struct table *t, const char *missing)
 {
-    struct verdict *v = d->verdict;
+    struct answer *v = d->answer;
     v->obstacle = obstacle_of(d, t, missing);
     const struct rate_reading rates = {d->database, d->groups, d->all, d->arena, v, d->failure};
     const bool can_choose = v->obstacle == NULL && !v->is_advice;
@@ -239,10 +238,10 @@ static const char *headline_of_advice(const struct deciding *d, uint32_t *choice
 }
 
 /* `tune` weighs its runs and obeys options that the runs do not show, so its own answer counts. The
- * verdict stays without a text if there is none, or if the user looks only at other variants. */
+ * answer stays without a text if there is none, or if the user looks only at other variants. */
 static bool read_advice(const struct deciding *d, uint32_t *choice)
 {
-    struct verdict *v = d->verdict;
+    struct answer *v = d->answer;
     struct stored_advice advice;
     if (!stored_advice_read(d->database, d->arena, &advice, d->failure))
         return false;
@@ -260,18 +259,18 @@ static bool read_advice(const struct deciding *d, uint32_t *choice)
 /* Messages decide only in a study of one election, which has no outages by design. */
 static const char *deciding_metric(const struct deciding *d)
 {
-    const struct verdict *v = d->verdict;
+    const struct answer *v = d->answer;
     if (d->question->metric != NULL)
         return metric_of(d->question->metric)->name;
     return v->study.kind == STUDY_OF_ELECTION ? v->study.costs.texts[0] : v->outage_metric;
 }
 
-bool verdict_judge(struct database *database, const struct run_groups *groups,
-                   const struct contenders *all, const struct verdict_question *q,
-                   struct arena *arena, struct verdict *v, struct failure *failure)
+bool answer_judge(struct database *database, const struct run_groups *groups,
+                  const struct contenders *all, const struct answer_question *q,
+                  struct arena *arena, struct answer *v, struct failure *failure)
 {
     const struct deciding d = {database, groups, q, all, arena, v, failure};
-    *v = (struct verdict){groups->count, .outcome.choice = GROUP_NONE, .too_short = GROUP_NONE};
+    *v = (struct answer){groups->count, .outcome.choice = GROUP_NONE, .too_short = GROUP_NONE};
     if (groups->count == 0) {
         v->text = v->sentence = "No choice: the database has no runs.";
         return true;
@@ -292,7 +291,7 @@ bool verdict_judge(struct database *database, const struct run_groups *groups,
     const bool takes_advice = q->metric == NULL && all->doubt == NULL;
     bool good = !takes_advice || read_advice(&d, &advised);
     good = good && (q->is_shard || missing_runs_read(database, arena, &missing, failure));
-    good = good && verdict_table(database, v, metric_of(v->metric), &table, failure)
+    good = good && answer_table(database, v, metric_of(v->metric), &table, failure)
            && decide(&d, &table, missing);
     table_free(&table);
     if (advised != GROUP_NONE) {
@@ -310,38 +309,37 @@ bool verdict_judge(struct database *database, const struct run_groups *groups,
     return good;
 }
 
-bool verdict_read(struct database *database, const struct run_groups *groups,
-                  const struct verdict_question *q, struct arena *arena, struct verdict *v,
-                  struct failure *failure)
+bool answer_read(struct database *database, const struct run_groups *groups,
+                 const struct answer_question *q, struct arena *arena, struct answer *v,
+                 struct failure *failure)
 {
     struct contenders all = {0};
-    *v = (struct verdict){.outcome.choice = GROUP_NONE};
+    *v = (struct answer){.outcome.choice = GROUP_NONE};
     const bool good = (groups->count == 0 || contenders_read(database, groups, &all, failure))
-                      && verdict_judge(database, groups, &all, q, arena, v, failure);
+                      && answer_judge(database, groups, &all, q, arena, v, failure);
     contenders_free(&all);
     return good;
 }
 
-bool verdict_title(struct database *database, const struct run_groups *groups,
-                   const struct contenders *all, const struct verdict *v,
-                   const struct naming *naming, struct arena *arena, struct verdict_title *title,
-                   struct failure *failure)
+bool answer_title(struct database *database, const struct run_groups *groups,
+                  const struct contenders *all, const struct answer *v, const struct naming *naming,
+                  struct arena *arena, struct answer_title *title, struct failure *failure)
 {
     sim_assert(groups->count > 1);
     if (v->is_advice) {
-        *title = (struct verdict_title){.text = arena_format(arena, "%s", v->advice_headline)};
+        *title = (struct answer_title){.text = arena_format(arena, "%s", v->advice_headline)};
         return true;
     }
     struct table table = {};
-    const bool read = verdict_table(database, v, metric_of(v->metric), &table, failure);
+    const bool read = answer_table(database, v, metric_of(v->metric), &table, failure);
     if (read)
         *title = sentences_title(arena, groups, all, &table, v, naming);
     table_free(&table);
     return read;
 }
 
-bool verdict_table(struct database *database, const struct verdict *v,
-                   const struct metric_info *metric, struct table *t, struct failure *failure)
+bool answer_table(struct database *database, const struct answer *v,
+                  const struct metric_info *metric, struct table *t, struct failure *failure)
 {
     const bool read = table_read(database, metric, &v->ends.complete, t, failure);
     if (read)

@@ -1,6 +1,6 @@
 /* The answer to "which variant should I choose?" for the runs of a database. */
-#ifndef CONCLAVE_COMPARE_ANSWER_VERDICT_H
-#define CONCLAVE_COMPARE_ANSWER_VERDICT_H
+#ifndef CONCLAVE_COMPARE_ANSWER_ANSWER_H
+#define CONCLAVE_COMPARE_ANSWER_ANSWER_H
 
 #include "analysis/checks/checks.h"
 #include "analysis/compare/answer/headlines.h"
@@ -31,7 +31,7 @@ enum caveat { /* in the order of their lines below the table */
               CAVEAT_COUNT
 };
 
-struct verdict_question {
+struct answer_question {
     const char *metric; /* the known name of the metric that decides; NULL: the outages do */
     bool is_shard;      /* the database has only a part of the runs */
     struct view view;
@@ -55,7 +55,7 @@ struct variant_facts {
     uint64_t idle_runs; /* see untested_idle_runs() */
 };
 
-struct verdict {
+struct answer {
     uint32_t count; /* of the groups */
     /* The choice or the reason why there is none, and each group's star. With `is_advice`, only its
      * `choice` counts. */
@@ -88,13 +88,13 @@ struct verdict {
     bool measures_losses_unequally; /* a variant lost writes, and another one cannot count them */
     bool shows_write_outage;        /* it says more than the downtime */
     const char *outage_metric;      /* what a grid shows unless the user names a metric */
-    struct study study;             /* of the contenders; tables ask verdict_costs() */
+    struct study study;             /* of the contenders; tables ask answer_costs() */
     struct checks checks;
     struct early_ends ends;
     struct factors factors; /* with the roles of the question's view */
     struct curves grid;     /* of these; all zero if a list of the variants says more */
     struct curves curves;   /* the grid, if it has only algorithms over one condition or size */
-    enum interval_kind interval; /* of verdict_table() */
+    enum interval_kind interval; /* of answer_table() */
     const char *unfairness;      /* see handicaps_opening() */
     /* These have a place for each group. */
     const struct problems *problems;
@@ -105,68 +105,67 @@ struct verdict {
 };
 
 /* The result lives in the arena, and borrows from the groups. False with *failure. */
-bool verdict_read(struct database *database, const struct run_groups *groups,
-                  const struct verdict_question *question, struct arena *arena,
-                  struct verdict *verdict, struct failure *failure);
+bool answer_read(struct database *database, const struct run_groups *groups,
+                 const struct answer_question *question, struct arena *arena, struct answer *answer,
+                 struct failure *failure);
 
 /* The same for contenders that are already read. */
-bool verdict_judge(struct database *database, const struct run_groups *groups,
-                   const struct contenders *all, const struct verdict_question *question,
-                   struct arena *arena, struct verdict *verdict, struct failure *failure);
+bool answer_judge(struct database *database, const struct run_groups *groups,
+                  const struct contenders *all, const struct answer_question *question,
+                  struct arena *arena, struct answer *answer, struct failure *failure);
 
-struct verdict_title {
+struct answer_title {
     /* The answer's first sentence without the full stop, and who is not safe by design. Over
      * several conditions, it has the problems instead, if there are any. A newline separates its
      * statements. NULL if there is neither a rival nor a problem. */
     const char *text;
     const char *objection;   /* only the problems, or who is out, without the choice; or NULL */
     bool is_warning;         /* the best variant is untested, or its timeout is too short */
-    const char *rate_detail; /* as in the verdict, without the full stop */
+    const char *rate_detail; /* as in the answer, without the full stop */
 };
 
 /* The answer in the words of a plot. Needs several groups. False with *failure. */
-bool verdict_title(struct database *database, const struct run_groups *groups,
-                   const struct contenders *all, const struct verdict *verdict,
-                   const struct naming *naming, struct arena *arena, struct verdict_title *title,
-                   struct failure *failure);
+bool answer_title(struct database *database, const struct run_groups *groups,
+                  const struct contenders *all, const struct answer *answer,
+                  const struct naming *naming, struct arena *arena, struct answer_title *title,
+                  struct failure *failure);
 
 /* For each group, whether it would have a star if this table's metric decided. */
-const bool *verdict_stars(struct arena *arena, const struct verdict *verdict,
-                          const struct table *table);
+const bool *answer_stars(struct arena *arena, const struct answer *answer,
+                         const struct table *table);
 /* Writes the keys `choice` and `no_choice`. `choice` is the name that the JSON gives that group. */
-void verdict_put_choice(struct json *j, const struct verdict *verdict, const char *choice);
+void answer_put_choice(struct json *j, const struct answer *answer, const char *choice);
 
 /* Writes the keys of rate_put() for a group, which can be GROUP_NONE. */
-void verdict_put_rate(struct json *j, const struct verdict *verdict, uint32_t group);
+void answer_put_rate(struct json *j, const struct answer *answer, uint32_t group);
 
 /* Makes the grid smaller, with factors_fix_last(). False: it has no panels. */
-bool verdict_fix_factor(struct verdict *verdict, const struct run_groups *groups,
-                        struct arena *arena);
+bool answer_fix_factor(struct answer *answer, const struct run_groups *groups, struct arena *arena);
 
 /* "20 runs each", or "70 runs in all". */
-struct phrase verdict_runs(const struct run_groups *groups);
+struct phrase answer_runs(const struct run_groups *groups);
 
 /* The runs of a group in which a fault had no effect. */
-uint64_t verdict_runs_without_effect(const struct verdict *verdict, const struct run_groups *groups,
-                                     uint32_t group);
+uint64_t answer_runs_without_effect(const struct answer *answer, const struct run_groups *groups,
+                                    uint32_t group);
 
 /* Whether the group cannot count lost writes, and another one of the `count` groups lost some under
  * the same conditions. */
-bool verdict_hides_lost_writes(const struct verdict *verdict, uint32_t count, uint32_t group);
+bool answer_hides_lost_writes(const struct answer *answer, uint32_t count, uint32_t group);
 
 /* The metrics that tables show in place of downtime; there may be none. For a named failure, no
  * downtime is the answer. */
-struct text_list verdict_costs(const struct verdict *verdict);
+struct text_list answer_costs(const struct answer *answer);
 
 /* Whether some runs of the `count` groups have no downtime: they never had a leader, or they are of
  * an early version. A list of the variants then also has their availability. */
-bool verdict_lacks_downtime(const struct verdict *verdict, uint32_t count);
+bool answer_lacks_downtime(const struct answer *answer, uint32_t count);
 
 /* Whether some runs are from before 0.7.0, and so have no sums. */
-bool verdict_has_old_runs(const struct verdict *verdict, uint32_t count);
+bool answer_has_old_runs(const struct answer *answer, uint32_t count);
 
 /* As table_read(), for people: without the runs that ended early. */
-bool verdict_table(struct database *database, const struct verdict *verdict,
-                   const struct metric_info *metric, struct table *table, struct failure *failure);
+bool answer_table(struct database *database, const struct answer *answer,
+                  const struct metric_info *metric, struct table *table, struct failure *failure);
 
 #endif
