@@ -27,7 +27,7 @@ works() { # prefix
         compgen -G "$prefix/$file" > /dev/null || fail "$prefix lacks $file"
     done
     manual=$("$prefix/bin/conclave" help --all | sed -n 's/^Manual: *//p')
-    [[ $manual -ef $prefix/share/conclave/analysis/README.md ]] || fail "$prefix: the help names the manual '$manual'"
+    [[ $manual -ef $prefix/share/conclave/analysis/manual/README.md ]] || fail "$prefix: the help names the manual '$manual'"
     [[ -s ${manual%/*}/manual/compare.md && -s ${manual%/*}/../results/lanes.svg ]] || fail "$prefix lacks a page or a picture"
     cmp "$root/results/playground.png" "$prefix/share/conclave/results/playground.png" || fail "$prefix has another picture"
     bash "$root/tests/cli/docs/links.sh" "$conclave" "$prefix/share/conclave" || fail "$prefix: the manual has dead links"
