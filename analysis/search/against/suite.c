@@ -18,7 +18,7 @@
 #include "scenarios/language/text/yaml_path.h"
 
 /* One test, while it is open. */
-struct trial {
+struct test_pair {
     struct suite_outcomes *suite;
     struct test_outcome outcome;
     struct pair pair;
@@ -51,7 +51,7 @@ static bool has_expectations(const struct plan *plan)
 /* A comparison may need more runs than the test asks for, but not to look for rare failures. A test
  * without `runs` begins with the seed of `run`. It gets that search only if it is new, or if a
  * change could break an expectation. */
-static void take_runs(struct trial *t)
+static void take_runs(struct test_pair *t)
 {
     const struct plan *new = &t->pair.sides[SIDE_NEW].plan;
     struct wanted_runs runs = runs_of(new);
@@ -73,7 +73,7 @@ static void take_runs(struct trial *t)
 /* ---- The result ------------------------------------------------------------------------------ */
 
 /* " (base.yaml:2)"; or "" if no file sets the key. */
-static const char *place_of(struct trial *t, const struct scenario *scenario, const char *key)
+static const char *place_of(struct test_pair *t, const struct scenario *scenario, const char *key)
 {
     const struct yaml *value = yaml_at_path(scenario_written_tree(scenario), key);
     if (value == NULL || yaml_is_from_set(value) || value->line == 0)
@@ -89,7 +89,7 @@ static void add_change(struct suite_outcomes *s, const char *line)
     ARRAY_APPEND(s->arena, s->changes, s->change_count, arena_format(s->arena, "%s", line));
 }
 
-static void note_changes(struct trial *t, const struct regression *r)
+static void note_changes(struct test_pair *t, const struct regression *r)
 {
     const struct plan *plan = &t->pair.sides[SIDE_NEW].plan;
     for (uint32_t i = 0; i < r->variant_count; i++) {
@@ -105,7 +105,7 @@ static void note_changes(struct trial *t, const struct regression *r)
     }
 }
 
-static const char *repeat_all(const struct trial *t)
+static const char *repeat_all(const struct test_pair *t)
 {
     const struct pair_side *new = &t->pair.sides[SIDE_NEW];
     struct builder command;
@@ -118,8 +118,8 @@ static const char *repeat_all(const struct trial *t)
     return builder_close(&command);
 }
 
-static void conclude(struct trial *t, const struct run_groups *groups, const struct regression *r,
-                     const struct junit *cases)
+static void conclude(struct test_pair *t, const struct run_groups *groups,
+                     const struct regression *r, const struct junit *cases)
 {
     struct test_outcome *o = &t->outcome;
     const struct junit_case *failed = test_cases_failure(cases);
@@ -133,7 +133,7 @@ static void conclude(struct trial *t, const struct run_groups *groups, const str
     outcomes_judge(t->suite, o, groups, r, cases);
 }
 
-static const char *comparison_of(struct trial *t, const struct regression *r)
+static const char *comparison_of(struct test_pair *t, const struct regression *r)
 {
     const struct against_outputs *to = t->suite->to;
     struct builder text;
@@ -145,7 +145,7 @@ static const char *comparison_of(struct trial *t, const struct regression *r)
     return builder_close(&text);
 }
 
-static bool judge_both(struct trial *t, struct failure *failure)
+static bool judge_both(struct test_pair *t, struct failure *failure)
 {
     struct regression *r = &t->pair.regression;
     struct junit cases = {.arena = &t->arena};
@@ -169,7 +169,7 @@ static struct run_groups groups_of_series(const struct series *series, struct ar
     return (struct run_groups){.groups = all, .count = plan->variant_count};
 }
 
-static void judge_new(struct trial *t, const struct series *series)
+static void judge_new(struct test_pair *t, const struct series *series)
 {
     const struct run_groups groups = groups_of_series(series, &t->arena);
     struct junit cases = {.arena = &t->arena};
@@ -185,7 +185,7 @@ static void judge_new(struct trial *t, const struct series *series)
 }
 
 /* With the code of `run`, and without a database, which costs more than a short test. */
-static bool run_new(struct trial *t, struct failure *failure)
+static bool run_new(struct test_pair *t, struct failure *failure)
 {
     struct pair_side *new = &t->pair.sides[SIDE_NEW];
     const struct pool_options *pool = &new->request.pool;
@@ -209,7 +209,7 @@ static bool run_new(struct trial *t, struct failure *failure)
 /* ---- All tests ------------------------------------------------------------------------------- */
 
 /* A status other than EXIT_WELL ends the suite. */
-static enum exit_status try_test(struct trial *t)
+static enum exit_status try_test(struct test_pair *t)
 {
     enum exit_status status = pair_load(&t->pair, SIDE_NEW);
     if (status == EXIT_USAGE) {
@@ -249,7 +249,7 @@ static enum exit_status try_all(struct suite_outcomes *s, const struct sweep_req
 {
     enum exit_status status = EXIT_WELL;
     for (size_t i = 0; status == EXIT_WELL && i < s->earlier.count; i++) {
-        struct trial t = {s, .outcome.versions = s->earlier.tests[i], .failure = failure};
+        struct test_pair t = {s, .outcome.versions = s->earlier.tests[i], .failure = failure};
         text_distrust(t.outcome.versions.name);
         memcpy(request.files, t.outcome.versions.files, sizeof request.files);
         pair_open(&t.pair, sweep, &request, folder);

@@ -23,7 +23,7 @@ static const char *const unmet[] = {[DEMAND_LEADER] = "no usable leader",
                                     [DEMAND_NAMED_LEADER] = "a node does not know the leader"};
 
 /* One seed of a test. */
-struct trial {
+struct checkup_run {
     struct arena arena;
     struct checkup_row row;
     enum demand agreement; /* that its script demands */
@@ -62,7 +62,7 @@ static bool hides_step_downs(const struct target *t)
     return t->kind >= TARGET_SERVER && plugin_origin_of(t->base)->hides_step_downs;
 }
 
-static void decide(struct trial *trial, enum checkup_result result, const char *check,
+static void decide(struct checkup_run *trial, enum checkup_result result, const char *check,
                    const char *remark)
 {
     trial->row.result = result;
@@ -72,7 +72,7 @@ static void decide(struct trial *trial, enum checkup_result result, const char *
 }
 
 /* The test can neither pass nor fail. */
-static void leave_open(struct trial *trial, const char *remark)
+static void leave_open(struct checkup_run *trial, const char *remark)
 {
     decide(trial, CHECKUP_NOTE, NULL, remark);
     trial->row.is_open = true;
@@ -127,7 +127,7 @@ static bool keeps_majority(enum checkup_test test, const struct run_record *reco
 /* ---- Whether the roles of a server's log make sense ------------------------------------------ */
 
 /* Several leaders before a fault, or at the end of `start`, as a clause; or NULL. */
-static const char *find_rivals(struct trial *trial, const struct checkup *c,
+static const char *find_rivals(struct checkup_run *trial, const struct checkup *c,
                                const struct run_record *record)
 {
     const struct run_result *r = &record->result;
@@ -143,7 +143,7 @@ static const char *find_rivals(struct trial *trial, const struct checkup *c,
 
 /* If they make none, a leader of the log need not be a true one. So the test does not pass, and
  * its outages have no known length. Returns whether that has decided it. */
-static bool doubt_roles(struct trial *trial, const struct checkup *c,
+static bool doubt_roles(struct checkup_run *trial, const struct checkup *c,
                         const struct run_record *record, bool has_missed_demand)
 {
     trial->rivals = find_rivals(trial, c, record);
@@ -185,7 +185,7 @@ static bool needs_nobody(const struct target *t)
 
 /* A leader that needs nobody keeps its role while it is isolated. The others may elect a successor
  * without a line that says so, or never suspect it; neither violates a property. */
-static void judge_succession(struct trial *trial, const struct run_record *record)
+static void judge_succession(struct checkup_run *trial, const struct run_record *record)
 {
     const struct run_result *r = &record->result;
     const struct fault_row *isolation = &r->faults[0];
@@ -218,7 +218,7 @@ static struct phrase blocked_call(const struct target *t, const struct run_recor
 
 /* Why a server may have a leader that its log does not show, as a clause; or NULL. The first leader
  * can have a line of its own, so any sign counts until a failover has confirmed that line. */
-static const char *doubt_missing_leader(struct trial *trial, const struct target *t,
+static const char *doubt_missing_leader(struct checkup_run *trial, const struct target *t,
                                         const struct run_record *record)
 {
     const char *sign = suspect_sign_of_leader(record);
@@ -228,7 +228,7 @@ static const char *doubt_missing_leader(struct trial *trial, const struct target
     return arena_format(&trial->arena, "%s; no failover has confirmed the pattern `leads`", sign);
 }
 
-static void judge_step(struct trial *trial, const struct checkup *c, struct checkup_step step,
+static void judge_step(struct checkup_run *trial, const struct checkup *c, struct checkup_step step,
                        const struct run_record *record)
 {
     const struct target *t = c->target;
@@ -294,7 +294,7 @@ static void judge_step(struct trial *trial, const struct checkup *c, struct chec
 }
 
 /* All steps have passed. */
-static void judge_pass(struct trial *trial, const struct checkup *c,
+static void judge_pass(struct checkup_run *trial, const struct checkup *c,
                        const struct run_record *record)
 {
     const enum checkup_test test = c->row_count;
@@ -317,8 +317,8 @@ static void judge_pass(struct trial *trial, const struct checkup *c,
     }
 }
 
-static void judge(struct trial *trial, const struct checkup *c, const struct checkup_script *script,
-                  const struct run_record *record)
+static void judge(struct checkup_run *trial, const struct checkup *c,
+                  const struct checkup_script *script, const struct run_record *record)
 {
     const enum checkup_test test = c->row_count;
     const struct step_row *failed = steps_failed(&record->result);
@@ -362,13 +362,13 @@ static void judge(struct trial *trial, const struct checkup *c, const struct che
 
 static void watch_run(void *context, const struct world *, const struct record *r)
 {
-    struct trial *trial = context;
+    struct checkup_run *trial = context;
     /* No test has the fault `stop`, so such a process has ended by itself. */
     trial->has_exit |= r->kind == RECORD_CRASHED && r->detail == CRASH_STOP;
     trial->candidacies += r->kind == RECORD_CAMPAIGNED;
 }
 
-static bool run_script(struct trial *trial, const struct checkup *c, uint64_t seed,
+static bool run_script(struct checkup_run *trial, const struct checkup *c, uint64_t seed,
                        struct failure *failure)
 {
     struct checkup_script script;
@@ -405,13 +405,13 @@ static bool run_script(struct trial *trial, const struct checkup *c, uint64_t se
 
 /* The user's network or disk may be too slow for correct code. So a missed demand is a bug only if
  * the code also misses one without them. */
-static bool confirm_without_pins(struct trial *trial, const struct checkup *c, uint64_t seed,
+static bool confirm_without_pins(struct checkup_run *trial, const struct checkup *c, uint64_t seed,
                                  struct failure *failure)
 {
     const bool has_own_pins = c->target->pin_count > (c->target->spreads_clocks ? 1u : 0u);
     if (!has_own_pins || trial->missed == DEMAND_NOTHING || trial->row.result != CHECKUP_FAIL)
         return true;
-    struct trial plain = {.agreement = trial->missed, .omits_pins = true};
+    struct checkup_run plain = {.agreement = trial->missed, .omits_pins = true};
     const bool good = run_script(&plain, c, seed, failure);
     if (plain.row.result != CHECKUP_FAIL)
         leave_open(trial,
@@ -423,14 +423,14 @@ static bool confirm_without_pins(struct trial *trial, const struct checkup *c, u
 struct test_runs {
     struct checkup *checkup;
     enum demand agreement; /* a copy that no thread changes */
-    struct trial trials[CHECKUP_RUNS_MAX];
+    struct checkup_run trials[CHECKUP_RUNS_MAX];
 };
 
 static bool run_trial(void *context, size_t number, struct failure *failure)
 {
     struct test_runs *runs = context;
     const struct checkup *c = runs->checkup;
-    struct trial *trial = &runs->trials[number];
+    struct checkup_run *trial = &runs->trials[number];
     const uint64_t seed = (c->seed - 1) % SEEDS_MAX * CHECKUP_RUNS_MAX + 1 + number;
     trial->agreement = runs->agreement;
     if (!run_script(trial, c, seed, failure))
@@ -473,7 +473,7 @@ static bool count_trial(void *context, size_t number)
 {
     struct test_runs *runs = context;
     struct checkup *c = runs->checkup;
-    const struct trial *trial = &runs->trials[number];
+    const struct checkup_run *trial = &runs->trials[number];
     struct checkup_row *row = &c->rows[c->row_count];
     row->runs++;
     if (trial->agreement < c->agreement)
@@ -503,7 +503,8 @@ static bool count_trial(void *context, size_t number)
 static void conclude_start(struct checkup *c, const struct test_runs *runs)
 {
     struct checkup_row *row = &c->rows[TEST_START];
-    for (const struct trial *trial = runs->trials; trial < runs->trials + row->runs; trial++) {
+    for (const struct checkup_run *trial = runs->trials; trial < runs->trials + row->runs;
+         trial++) {
         if (trial->rivals != NULL)
             c->rivals = kept(c, trial->rivals);
         if (trial->misplaced_leader != NULL)

@@ -384,7 +384,7 @@ void fuzz_put_json(const struct fuzz_result *r)
     json_end(&j, ']');
     json_bool(&j, "few_invariants", verdict_invariant_count(s) <= FEW_INVARIANTS);
     put_checkup(&j, &r->checkup);
-    const struct verdict verdict = verdict_of(r);
+    const struct fuzz_verdict verdict = verdict_of(r);
     json_begin(&j, "not_checked", '[');
     for (uint32_t i = 0; i < verdict.gap_count; i++)
         json_text(&j, NULL, verdict.gaps[i].text);
@@ -419,7 +419,7 @@ void fuzz_write_junit(const struct fuzz_result *r, FILE *out)
 {
     struct arena arena = {0};
     struct junit tests = {.arena = &arena};
-    const struct verdict verdict = verdict_of(r);
+    const struct fuzz_verdict verdict = verdict_of(r);
     struct junit_case c = {name_of(r->search.target), "fuzz finds no bug", .seconds = r->seconds};
     for (enum checkup_test test = 0; test < r->checkup.row_count; test++)
         junit_add(&tests, case_of_row(r, test));

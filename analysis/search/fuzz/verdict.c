@@ -44,18 +44,18 @@ const char *verdict_why_untested(const struct fuzz_result *r)
     return NULL;
 }
 
-static void add_gap(struct verdict *v, struct phrase gap)
+static void add_gap(struct fuzz_verdict *v, struct phrase gap)
 {
     sim_assert(v->gap_count < VERDICT_GAPS_MAX);
     v->gaps[v->gap_count++] = gap;
 }
 
 /* A test that does not apply to the algorithm leaves no gap. */
-struct verdict verdict_of(const struct fuzz_result *r)
+struct fuzz_verdict verdict_of(const struct fuzz_result *r)
 {
     const struct search *s = &r->search;
     const struct target *t = s->target;
-    struct verdict v = {0};
+    struct fuzz_verdict v = {0};
     if (t->kind >= TARGET_SERVER && plugin_origin_of(t->base)->hides_step_downs)
         add_gap(&v, phrase_format("agreement on one leader"));
     if (t->lacks_failover)
@@ -82,7 +82,7 @@ struct verdict verdict_of(const struct fuzz_result *r)
     return v;
 }
 
-void verdict_write_gaps(FILE *out, const struct verdict *v)
+void verdict_write_gaps(FILE *out, const struct fuzz_verdict *v)
 {
     for (uint32_t i = 0; i < v->gap_count; i++)
         fprintf(out, "%s %s", i == 0 ? "Not checked:" : ",", v->gaps[i].text);
@@ -104,7 +104,7 @@ static void tell_pass(const struct fuzz_result *r)
 
 void verdict_tell(const struct fuzz_result *r)
 {
-    const struct verdict v = verdict_of(r);
+    const struct fuzz_verdict v = verdict_of(r);
     const char *dead_peer = r->search.target->failovers.dead_peer;
     if (r->bug_count > 0) {
         tell_bugs(r);

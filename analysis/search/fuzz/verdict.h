@@ -6,14 +6,14 @@
 
 #define VERDICT_GAPS_MAX (TEST_COUNT + 5)
 
-struct verdict {
+struct fuzz_verdict {
     struct phrase gaps[VERDICT_GAPS_MAX]; /* what was not checked, each as a noun */
     uint32_t gap_count;
 };
 
-struct verdict verdict_of(const struct fuzz_result *r);
+struct fuzz_verdict verdict_of(const struct fuzz_result *r);
 /* Writes "Not checked: " and the gaps. */
-void verdict_write_gaps(FILE *out, const struct verdict *v);
+void verdict_write_gaps(FILE *out, const struct fuzz_verdict *v);
 /* The number of safety invariants and expectations that the search has checked. */
 int verdict_invariant_count(const struct search *s);
 /* Whether any run of the search could have failed in another way than by a crash. */
