@@ -87,9 +87,7 @@
     {NULL, "failed_step.nodes[].last_index", "the last index of its log, or null"}
 #define STORED_RUN_KEYS \
     {NULL, "stored_run.id", "only for DB N without changes: the run that was repeated"}, \
-    {NULL, "stored_run.version", "version that stored it"}, \
-    {NULL, "stored_run.differs", "always false; a run that differs gives status 1"}, \
-    {NULL, "stored_run.reason", "always null"}
+    {NULL, "stored_run.version", "version that stored it"}
 
 #define DIAGNOSTIC_KEYS(parent) \
     {NULL, parent "diagnostics[].severity", "error, warning or note"}, \

@@ -135,7 +135,5 @@ void stored_repeat_put_json(struct json *j, const struct scenario *scenario)
     json_begin(j, "stored_run", '{');
     json_number(j, "id", stored->id);
     json_text(j, "version", stored->original.run.version);
-    json_bool(j, "differs", stored->comparison.differs);
-    json_text(j, "reason", stored->comparison.reason);
     json_end(j, '}');
 }

@@ -20,7 +20,7 @@ ends_with 0 run r.db 1 --json
 is trace_hash "$(sqlite3 r.db 'SELECT trace_hash FROM run')"
 is scenario s.yaml
 is variant lossy
-is stored_run.differs 0
+is stored_run.id 1
 for change in '--seed 8' '--seed 7 --set network.loss=30%'; do
     read -ra words <<<"$change"
     expected=$(hash_of s.yaml --variant lossy "${words[@]}")
@@ -37,7 +37,7 @@ rows='SELECT scenario, variant, seed, parameters, trace_hash FROM run'
 ends_with 0,1 run s.yaml --max-events 50 --db limited.db
 ends_with 0,1 run limited.db 1 --json
 is events 50
-is stored_run.differs 0
+is stored_run.id 1
 
 refuses 'has no run 9' run r.db 9
 refuses 'has no run 9' run r.db 9 --runs 2

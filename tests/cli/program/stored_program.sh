@@ -9,7 +9,7 @@ program=(--program 'python3 my_raft.py')
 
 ends_with 0 run s.yaml "${program[@]}" --db r.db
 ends_with 0 why r.db 1 "${program[@]}" --election 1 --json
-is stored_run.differs 0
+is stored_run.id 1
 
 sed -i 's, > len(self.nodes) // 2, == len(self.nodes),' my_raft.py
 ends_with 1 why r.db 1 "${program[@]}" --election 1
