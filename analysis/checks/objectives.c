@@ -251,6 +251,10 @@ static struct objective_verdict judge_bound(struct arena *arena, const struct ob
         v.obstacle = "a shard judges no objective; `merge` all shards, and `compare` them";
         return v;
     }
+    if (bound->is_removed) {
+        v.obstacle = "this version no longer measures its metric";
+        return v;
+    }
     v.never_wrote = objective_runs_never_wrote(runs, bound->metric);
     v.never_led = runs->never_led;
     if (rate_is_bound(bound)) {

@@ -18,11 +18,6 @@ static bool is_spurious(const struct election_row *e)
     return e->trigger == TRIGGER_TIMEOUT;
 }
 
-static bool is_without_crash(const struct election_row *e)
-{
-    return trigger_is_without_crash(e->trigger);
-}
-
 static bool is_false_failover(const struct election_row *e)
 {
     return e->false_failover != FALSE_FAILOVER_NONE;
@@ -34,8 +29,7 @@ static const struct {
 } wins[] = {{"elections", is_any},
             {"leader_changes", is_move},
             {"false_failovers", is_false_failover},
-            {"spurious_elections", is_spurious},
-            {"elections_without_crash", is_without_crash}};
+            {"spurious_elections", is_spurious}};
 
 static double wins_from(const struct run_result *r, size_t kind, sim_ns from)
 {

@@ -412,8 +412,9 @@ static enum exit_status unknown(const char *name, const char *key)
     }
     char hint[METRIC_HINT_MAX];
     const bool is_near_metric = near != NULL && metric_find(near, strlen(near)) != UINT32_MAX;
-    if (a == NULL
-        && (is_near_metric || renamed_metric_find(renamed_metrics, name, strlen(name)) != NULL))
+    const bool was_metric = renamed_metric_find(renamed_metrics, name, strlen(name)) != NULL
+                            || renamed_metric_find(removed_metrics, name, strlen(name)) != NULL;
+    if (a == NULL && (is_near_metric || was_metric))
         return cli_fail(EXIT_USAGE, "unknown name `%s`; %s", name,
                         metric_hint(hint, name, strlen(name)));
     const bool is_option = a != NULL && near != NULL;

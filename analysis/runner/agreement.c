@@ -15,6 +15,7 @@
 #include "analysis/runner/version_changes.h"
 #include "analysis/store/read/events.h"
 #include "analysis/store/read/metrics.h"
+#include "scenarios/language/expression/renamed_metrics.h"
 #include "scenarios/language/read/describe.h"
 #include "sim/metrics.h"
 #include "sim/observe/metric_traits.h"
@@ -215,6 +216,8 @@ static void check_metric(struct metric_check *check, const struct stored_metric 
 {
     const struct agreement *a = check->agreement;
     const char *name = row->name;
+    if (renamed_metric_find(removed_metrics, name, strlen(name)) != NULL)
+        return;
     uint32_t index = metric_find(name, strlen(name));
     if (index != UINT32_MAX && metric_has_flag(&metric_infos[index], METRIC_IS_PROGNOSIS))
         return; /* it comes from a longer run, which a repetition does not make */

@@ -25,7 +25,7 @@ FAULTS: list[list[Json]] = [
     [{"at": "1s", "for": "1s", "crash": "n1"}, {"at": "1500ms..2030ms", "for": "100ms", "crash": "n1"}],  # it often misses
     [{"at": "1s..2s", "for": "250ms", "pause": "leader"}, {"at": "1s", "when": "any campaigns", "for": "10ms", "pause": "it"}],
 ]
-EXPECTATIONS = ["elections_without_crash == 0", "elections <= 1", "elections <= 3", "downtime.total < 700ms", "failover_time.max < 5s",
+EXPECTATIONS = ["false_failovers == 0", "elections <= 1", "elections <= 3", "downtime.total < 700ms", "failover_time.max < 5s",
                 "split_brain == 0", "availability > 50%"]
 OBJECTIVES = ["availability > 50%", "availability > 99.9%", "elections < 90000/h", "failover_time.p50 < 1s"]
 
@@ -100,7 +100,7 @@ def survive_agrees(t: Trial, test: Json) -> str:
 def shrink_agrees(t: Trial, test: Json) -> str:
     """It writes a test only if that fails as it is, and passes with --twin."""
     faults = [*test["faults"], {"at": "950ms", "for": "400ms", "pause": "leader"}]  # so the first seed has the problem
-    done = t.call("shrink", FILE, "--for=elections_without_crash > 0", "--as-test", f"--twin={LONGER_TIMEOUT}", "--set=expect=[]",
+    done = t.call("shrink", FILE, "--for=false_failovers > 0", "--as-test", f"--twin={LONGER_TIMEOUT}", "--set=expect=[]",
                   "--set=objectives=[]", f"--set=faults={as_yaml(faults)}", "--quiet", "-o", "shrunk.yaml")
     if done.returncode == 0:
         same("statuses of the test from shrink", (1, 0), (status_of_run(t, "shrunk.yaml"), status_of_run(t, "shrunk.yaml", LONGER_TIMEOUT)))

@@ -20,7 +20,6 @@ static const struct {
     {ABOUT_STORMS, OF_STORM},
     {ABOUT_FALSE_FAILOVERS, OF_FALSE_FAILOVER},
     {ABOUT_SPURIOUS_ELECTIONS, OF_SPURIOUS_ELECTION},
-    {ABOUT_ELECTIONS_WITHOUT_CRASH, OF_ELECTION_WITHOUT_CRASH},
     {ABOUT_LEADER_CHANGES, OF_LEADER_CHANGE},
     {ABOUT_SPLIT_VOTES, OF_SPLIT_VOTE},
     {ABOUT_ELECTIONS | ABOUT_TERMS, OF_ELECTION},
@@ -87,7 +86,7 @@ bool subject_is_elections(enum subject subject)
 
 bool subject_is_false_failovers(enum subject subject)
 {
-    return subject >= OF_FALSE_FAILOVER && subject <= OF_ELECTION_WITHOUT_CRASH;
+    return subject >= OF_FALSE_FAILOVER && subject <= OF_SPURIOUS_ELECTION;
 }
 
 /* ---- In one run ------------------------------------------------------------------------------ */
@@ -122,8 +121,6 @@ bool scope_has_election(const struct scope *scope, const struct election_row *ro
         return row->false_failover == FALSE_FAILOVER_UNASKED;
     case OF_SPURIOUS_ELECTION:
         return row->trigger == TRIGGER_TIMEOUT && row->deposed;
-    case OF_ELECTION_WITHOUT_CRASH:
-        return is_won && trigger_is_without_crash(row->trigger);
     case OF_FLAPPING:
         return is_won
                && (trigger_is_without_crash(row->trigger) || row->trigger == TRIGGER_TAKEOVER);

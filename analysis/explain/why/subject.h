@@ -18,9 +18,8 @@ enum subject {
     OF_STORM, /* the largest one, which the summary names */
     OF_FALSE_FAILOVER,
     OF_MARKED_FALSE_FAILOVER, /* not after a one-time stall */
-    OF_SPURIOUS_ELECTION,     /* only for a goal on that metric, as is the next one */
-    OF_ELECTION_WITHOUT_CRASH,
-    OF_FLAPPING, /* elections that replaced a running leader, takeovers included */
+    OF_SPURIOUS_ELECTION,     /* only for a goal on that metric */
+    OF_FLAPPING,              /* elections that replaced a running leader, takeovers included */
     OF_LEADER_CHANGE,
     OF_SPLIT_VOTE,
     OF_ELECTION

@@ -204,7 +204,6 @@ bool select_parts(struct database *d, const char *metric, struct stored_part *ro
         {"leader_changes", WINS("trigger <> 'startup' AND winner IS NOT previous_leader")},
         {"false_failovers", WINS("false_failover = 1")},
         {"spurious_elections", WINS("trigger = 'timeout'")},
-        {"elections_without_crash", WINS("trigger IN ('timeout', 'pause', 'partition')")},
         {"downtime.total", TIMES_OF("outage")},
         {"write_outage.total", TIMES_OF("conclave_write_outage")},
     };

@@ -69,6 +69,8 @@ static struct interval compute(const struct term *t, const struct metric_value *
 {
     if (t->kind == TERM_NUMBER)
         return (struct interval){true, t->number, t->number};
+    if (t->is_removed)
+        return (struct interval){true, 0, (double) INFINITY};
     if (t->kind == TERM_METRIC)
         return of_metric(&metrics[t->metric]);
     struct interval a = measure(t->left, metrics);

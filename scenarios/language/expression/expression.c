@@ -9,6 +9,7 @@
 #include "scenarios/language/expression/metric_hint.h"
 #include "scenarios/language/expression/operands.h"
 #include "scenarios/language/expression/rates.h"
+#include "scenarios/language/expression/renamed_metrics.h"
 #include "scenarios/language/text/arena_failure.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/characters.h"
@@ -309,7 +310,11 @@ static void fail_unknown_metric(struct parser *p, size_t length)
 static struct term *parse_metric(struct parser *p)
 {
     size_t length;
-    const uint32_t metric = metric_find_at(p->text + p->at, p->length - p->at, &length);
+    uint32_t metric = metric_find_at(p->text + p->at, p->length - p->at, &length);
+    const char *nearest = renamed_metric_find(removed_metrics, p->text + p->at, length);
+    const bool is_removed = nearest != NULL && p->place.is_stored;
+    if (is_removed)
+        metric = metric_find(nearest, strlen(nearest));
     if (metric == UINT32_MAX) {
         fail_unknown_metric(p, word_length(p));
         return NULL;
@@ -317,6 +322,7 @@ static struct term *parse_metric(struct parser *p)
     p->at += length;
     return new_term(p, (struct term){.kind = TERM_METRIC,
                                      .metric = metric,
+                                     .is_removed = is_removed,
                                      .dimension = dimension_of(metric_infos[metric].unit)});
 }
 
@@ -500,7 +506,8 @@ struct expression *expression_parse(const char *text, size_t length, const char 
                                     unsigned line, unsigned column, const char *line_text,
                                     size_t line_length, struct diagnostics *diagnostics)
 {
-    const struct expression_place place = {file, line_text, line, column, line_length};
+    const struct expression_place place
+        = {file, line_text, line, column, .line_length = line_length};
     return expression_parse_at(text, length, place, DIALECT_CONDITION, diagnostics);
 }
 

@@ -175,6 +175,13 @@ const char *metric_hint(char text[METRIC_HINT_MAX], const char *word, size_t len
         (void) snprintf(text, METRIC_HINT_MAX, "this metric is now called `%s`", renamed);
         return text;
     }
+    const char *nearest = renamed_metric_find(removed_metrics, written.stem, strlen(written.stem));
+    if (nearest != NULL) {
+        (void) snprintf(text, METRIC_HINT_MAX,
+                        "write `%s`; to count long pauses and partitions too, `elections`",
+                        nearest);
+        return text;
+    }
     const char *stem = stem_meant(&stems, written.stem);
     return stem != NULL ? hint_for_stem(text, stem, written.statistic)
                         : "`conclave list metrics` shows the metrics";

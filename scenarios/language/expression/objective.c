@@ -88,6 +88,7 @@ static bool take_bound(const struct conversion *c, const struct term *t, bool is
     const bool says_less = t->kind == TERM_LESS || t->kind == TERM_LESS_EQUAL;
     const bool says_equal = t->kind == TERM_LESS_EQUAL || t->kind == TERM_GREATER_EQUAL;
     bound->metric = metric->metric;
+    bound->is_removed = metric->is_removed;
     bound->is_upper = says_less == (is_mirrored == is_negated);
     bound->is_inclusive = says_equal != is_negated;
     return take_limit(c, number, bound);
@@ -111,12 +112,13 @@ static const struct objective_term *convert(const struct conversion *c, const st
 }
 
 const struct objective_term *objective_parse(struct arena *arena, const struct yaml *text,
-                                             struct diagnostics *diagnostics)
+                                             bool is_stored, struct diagnostics *diagnostics)
 {
     struct conversion c = {arena,
                            text,
                            {.file = text->source->name, .line = text->line, .column = text->column},
                            diagnostics};
+    c.place.is_stored = is_stored;
     c.place.line_text = yaml_line(text->source, text->begin, &c.place.line_length);
     struct expression *e
         = expression_parse_at(text->text, text->length, c.place, DIALECT_OBJECTIVE, diagnostics);
@@ -127,6 +129,6 @@ const struct objective_term *objective_parse(struct arena *arena, const struct y
 
 bool objective_bound_is_estimated(const struct objective_bound *bound)
 {
-    return bound->per > 0
+    return bound->per > 0 && !bound->is_removed
            && metric_traits_of(&metric_infos[bound->metric]).subject == ABOUT_FALSE_FAILOVERS;
 }

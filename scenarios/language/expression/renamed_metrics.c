@@ -10,6 +10,12 @@ const struct renamed_metric renamed_metrics[] = {
     {NULL, NULL},
 };
 
+const struct renamed_metric removed_metrics[] = {
+    {"elections_without_crash", "false_failovers"},
+    {"hiccup_elections", "false_failovers"},
+    {NULL, NULL},
+};
+
 const char *renamed_metric_find(const struct renamed_metric *list, const char *word, size_t length)
 {
     for (const struct renamed_metric *m = list; m->before != NULL; m++)

@@ -1,5 +1,5 @@
-/* The names that metrics had up to 0.14.0. In a scenario or an option, such a name is an error that
- * gives the present one. Stored runs still have them. */
+/* The names of metrics that earlier releases had. In a scenario or an option, such a name is an
+ * error that gives the present one. Stored runs still have them. */
 #ifndef CONCLAVE_LANGUAGE_RENAMED_METRICS_H
 #define CONCLAVE_LANGUAGE_RENAMED_METRICS_H
 
@@ -9,6 +9,9 @@ struct renamed_metric {
     const char *before, *now; /* NULL ends a list */
 };
 extern const struct renamed_metric renamed_metrics[];
+/* These counts are no longer measured, and `now` is only the nearest one. So their stored rows keep
+ * their names, and a stored goal on them is undecided. */
+extern const struct renamed_metric removed_metrics[];
 
 /* The present name for the `length` bytes of `word`; NULL if they are no old name in the list. */
 const char *renamed_metric_find(const struct renamed_metric *list, const char *word, size_t length);

@@ -43,6 +43,7 @@ struct term {
     double per; /* of a number that is written as a rate: the seconds of its unit; otherwise 0 */
     int conversions; /* its value is multiplied by 3600 to this power; see rates.h */
     uint32_t metric; /* index into metric_infos */
+    bool is_removed; /* `metric` only stands in for one of removed_metrics[] */
     struct term *left, *right;
     size_t at;         /* in the text, of an operator with two operands */
     size_t begin, end; /* in the text, of a comparison, `not` and `or` */
@@ -75,6 +76,7 @@ struct expression_place { /* see expression_parse() */
     const char *file, *line_text;
     unsigned line, column;
     size_t line_length;
+    bool is_stored; /* the text is that of a stored run, so it can name a removed metric */
 };
 enum dialect {
     DIALECT_CONDITION,

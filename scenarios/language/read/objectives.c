@@ -18,7 +18,7 @@ static struct objectives read_list(struct reader *r, const struct yaml *list)
         if (!need_scalar(r, item, "an expression"))
             continue;
         all[i] = (struct objective){arena_text(r->arena, item->text, item->length),
-                                    objective_parse(r->arena, item, r->diagnostics)};
+                                    objective_parse(r->arena, item, r->is_stored, r->diagnostics)};
         r->is_misspelt |= all[i].root == NULL;
         count += all[i].text != NULL && all[i].root != NULL;
     }
@@ -34,6 +34,7 @@ struct objectives scenario_objectives(struct arena *arena, const struct scenario
 {
     struct diagnostics d = {0};
     struct reader r = {.arena = arena, .diagnostics = &d, .root = scenario_tree(scenario)};
+    r.is_stored = true; /* the scenario has been accepted */
     const struct objectives read = read_list(&r, yaml_find(r.root, key, NULL));
     arena->failed |= d.out_of_memory;
     diagnostics_clear(&d);
@@ -55,7 +56,7 @@ struct objectives source_objectives(struct arena *arena, const struct source *so
                                     const struct override *overrides, unsigned override_count,
                                     struct diagnostics *diagnostics)
 {
-    struct reader r = {.arena = arena, .diagnostics = diagnostics};
+    struct reader r = {.arena = arena, .diagnostics = diagnostics, .is_stored = true};
     r.root = yaml_read(arena, source, 0, diagnostics);
     const bool good = r.root != NULL && need_kind(&r, r.root, YAML_MAP, "a mapping");
     const struct objectives read

@@ -303,8 +303,7 @@ void look_at_spurious(struct look *l)
 {
     const struct scenario *s = l->scenario;
     const struct yaml *test = test_of_metric(l->root, "spurious_elections");
-    if (test == NULL || test_of_metric(l->root, "false_failovers") != NULL
-        || test_of_metric(l->root, "elections_without_crash") != NULL)
+    if (test == NULL || test_of_metric(l->root, "false_failovers") != NULL)
         return;
     const sim_ns timeout = times_timeout(s);
     for (uint32_t i = 0; i < s->fault_count + s->hiccup_count; i++) {

@@ -82,19 +82,16 @@ static bool declares_invariants(const struct scenario *s)
 
 /* ---- Expectations that cannot fail ----------------------------------------------------------- */
 
-#define CONSTANT(metric, can_vary, otherwise)                                                      \
-    {                                                                                              \
-        metric, can_vary, "`" metric "` " otherwise                                                \
-    }
-/* Databases store sets of these, so add new ones at the end. */
+#define CONSTANT(bit, metric, can_vary, otherwise)                                                 \
+    {bit, metric, can_vary, "`" metric "` " otherwise}
 static const struct constant {
+    unsigned bit; /* databases store sets of these; old ones also have the bit 2 */
     const char *metric;
     bool (*can_vary)(const struct scenario *s);
     const char *otherwise;
 } constants[] = {
-    CONSTANT("stale_writes", has_own_writes, "is always 0 without a `workload`"),
-    CONSTANT("hiccup_elections", has_stalls, "is always 0 without `hiccups`"),
-    CONSTANT("safety_violations", declares_invariants,
+    CONSTANT(1, "stale_writes", has_own_writes, "is always 0 without a `workload`"),
+    CONSTANT(4, "safety_violations", declares_invariants,
              "counts nothing if the algorithm declares no invariants"),
 };
 
@@ -102,14 +99,14 @@ unsigned scenario_constants(const struct scenario *s)
 {
     unsigned set = 0;
     for (size_t i = 0; i < sizeof constants / sizeof *constants; i++)
-        set |= constants[i].can_vary(s) ? 0 : 1u << i;
+        set |= constants[i].can_vary(s) ? 0 : constants[i].bit;
     return set;
 }
 
 const char *constant_reason(unsigned set, const char *metric)
 {
     for (size_t i = 0; i < sizeof constants / sizeof *constants; i++)
-        if ((set >> i & 1) != 0 && strcmp(constants[i].metric, metric) == 0)
+        if ((set & constants[i].bit) != 0 && strcmp(constants[i].metric, metric) == 0)
             return constants[i].otherwise;
     return NULL;
 }
@@ -126,7 +123,7 @@ static bool is_constant(const struct term *t, unsigned set, const char **reason)
 }
 
 /* The clause for the first comparison that has only metrics of the set; or NULL. A comparison such
- * as `elections - hiccup_elections < 3` still tests its other metric. */
+ * as `elections + stale_writes < 3` still tests its other metric. */
 static const char *constant_comparison(const struct term *t, unsigned set)
 {
     const char *reason = NULL;

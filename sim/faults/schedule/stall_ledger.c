@@ -133,10 +133,8 @@ static void review_elections(const struct review *v)
         const bool caused = blame_election(v, e);
         if (e->outcome == ELECTION_OPEN)
             return;
-        if (e->outcome == ELECTION_WON) {
-            l->elections += caused;
+        if (e->outcome == ELECTION_WON)
             l->caused_last = caused;
-        }
     }
 }
 
@@ -334,7 +332,6 @@ void stall_ledger_finish(struct world *w)
     sim_assert(w->finished);
     if (w->stalls.begun > 0)
         review(w);
-    w->collector->hiccup_elections = w->stalls.elections;
     w->collector->harmless_write_outage_time = w->stalls.harmless_write_outage_time;
 }
 

@@ -18,7 +18,7 @@ struct world;
 struct stall_ledger {
     struct harmless_hiccups harmless;
     sim_ns harmless_write_outage_time;
-    uint64_t begun, elections;
+    uint64_t begun;
     sim_ns longest; /* of all faults and stalls that have an end */
     struct {
         uint32_t faults, elections, outages, write_outages, violations;

@@ -99,10 +99,12 @@ estimates_in() { # FILE; its runs may have failed
 }
 
 # Every stored metric has a present name, and `compare` has a value for it. Percentiles and means of times come from other rows.
+# Two removed metrics only keep their rows.
 finds_metrics() {
     local name
     for name in $(sqlite3 old.db "SELECT DISTINCT $(present_name "$(sqlite3 old.db 'PRAGMA user_version')") FROM metric
-            WHERE value NOT NULL AND name NOT GLOB '*.p[0-9]*' AND name NOT GLOB '*.mean'"); do
+            WHERE value NOT NULL AND name NOT GLOB '*.p[0-9]*' AND name NOT GLOB '*.mean'
+            AND name NOT IN ('hiccup_elections', 'elections_without_crash')"); do
         grep -q "^$name|.*|[-0-9][^|]*$" estimates || fail "$database: compare has no value of $name" estimates
     done
 }

@@ -45,7 +45,7 @@ ends_with 0 sweep base.yaml --runs 2 --vary "add_faults=[$pause],[$cut]" --db va
 [ "$(sqlite3 varied.db 'SELECT count(DISTINCT variant) FROM run')" = 2 ] || fail 'not two variants'
 ends_with 0 sweep more.yaml --runs 1 --each-fault && says crash pause
 ends_with 0 why more.yaml --election 3 && says 'faults.1'
-ends_with 0 shrink more.yaml --for 'elections_without_crash > 0' -o small.yaml --quiet
+ends_with 0 shrink more.yaml --for 'false_failovers > 0' -o small.yaml --quiet
 inside small.yaml says 'pause' && inside small.yaml omits add_faults
 
 # ---- A variant that adds to drawn faults stays one variant ----

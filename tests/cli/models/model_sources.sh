@@ -7,7 +7,7 @@ write() { printf '%s\n' "${@:2}" >"$1"; }
 # ---- A Bully with a majority tolerates lost heartbeats, but resigns before its successor wins ----
 write bully.yaml 'algorithm: bully' 'cluster: {nodes: 3}' 'runs: 40' 'duration: 10m' 'network: {latency: 1ms..3ms, loss: 3%}' \
     'bully: {heartbeat_interval: 1s, detection_timeout: 10s, message_delay: 50ms, require_majority: true}' \
-    'expect: [elections_without_crash == 0]'
+    'expect: [elections == 0]'
 ends_with 0 run bully.yaml
 ends_with 1 run bully.yaml --set bully.quorum_lease=false
 ends_with 0 run bully.yaml --set network.loss=0 --set 'faults=[{at: 60s..70s, for: 6s, isolate: leader}]'

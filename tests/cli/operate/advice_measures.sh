@@ -79,13 +79,13 @@ is ruling no_cure
 
 # Nothing happens that these goals could measure, or their metric is always 0. Without an outage, a limit on outages is met.
 echo "{$raft, raft: {pre_vote: true, check_quorum: true}}" >s.yaml
-for goal in 'detection_time.max < 100ms' 'messages_per_reelection < 1' 'hiccup_elections == 0'; do
+for goal in 'detection_time.max < 100ms' 'messages_per_reelection < 1'; do
     ends_with 1 tune s.yaml --require "$goal" --json
     is ruling cannot_tell
 done
 ends_with 1 tune s.yaml --require 'stale_writes == 0' --require 'messages < 100000' --json
 is ruling cannot_tell
-for goal in 'downtime.max < 5s' 'failover_time.max < 5s' 'elections - hiccup_elections < 3' 'stale_writes == 0'; do
+for goal in 'downtime.max < 5s' 'failover_time.max < 5s' 'elections + stale_writes < 3' 'stale_writes == 0'; do
     ends_with 0 tune s.yaml --require "$goal" --json
     is ruling keep
 done

@@ -9,9 +9,9 @@ write crash.yaml 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 8s' 'faults:
 ends_with 0 tune crash.yaml
 ends_with 1 tune crash.yaml --require 'failover_time.max < 1ms' --json && is found 0
 ends_with 1 tune crash.yaml --set 'expect=[failover_time.max < 1ms]' --json && is found 0
-write pause.yaml 'extends: crash.yaml' 'faults: [{at: 3s..4s, for: 200ms, pause: leader}]' 'expect: [elections_without_crash == 0]'
+write pause.yaml 'extends: crash.yaml' 'faults: [{at: 3s..4s, for: 200ms, pause: leader}]' 'expect: [false_failovers == 0]'
 ends_with 0 tune pause.yaml --json && is ruling choose
-ends_with 0 tune pause.yaml --set 'expect=[sometimes: elections > 0, elections_without_crash == 0]' --json && is ruling choose
+ends_with 0 tune pause.yaml --set 'expect=[sometimes: elections > 0, false_failovers == 0]' --json && is ruling choose
 ends_with 1 tune pause.yaml --set 'expect=[elections >= 0]' --json && is ruling cannot_tell
 ends_with 1 tune crash.yaml --set 'expect=[messages_per_second < 1000, lost_writes == 0]' --json && is ruling cannot_tell
 
@@ -44,7 +44,7 @@ ends_with 0 tune down.yaml --set 'expect=[split_brain == 0, stays_down == 1]'
 
 # ---- The file's `runs` decide, also if the search has too few to see the failure ----
 write rare.yaml 'algorithm: raft' 'raft: {pre_vote: true, check_quorum: true}' 'failure_timeout: 1s' 'cluster: {nodes: 3}' 'duration: 12s' \
-    'faults: [{at: 10s, for: "exponential(170ms)", pause: leader}]' 'runs: 3000' 'expect: [elections_without_crash == 0]'
+    'faults: [{at: 10s, for: "exponential(170ms)", pause: leader}]' 'runs: 3000' 'expect: [false_failovers == 0]'
 ends_with 1 run rare.yaml
 ends_with 1 tune rare.yaml --json && is ruling cannot_tell && is found 0 && is 'goals[0].met' 0 && is 'goals[0].runs' 3000
 ends_with 0 tune rare.yaml --set runs=30 --json && is ruling keep && is 'goals[0].met' 1
@@ -64,7 +64,7 @@ holds "j ->> 'answer' LIKE '%Repair:%' AND j ->> 'answer' NOT LIKE '%Keep%'"
 
 # ---- `shrink` writes no test that its fix leaves untested ----
 write stalls.yaml 'extends: crash.yaml' 'duration: 3s' 'faults: [{at: 1s, for: 250ms, pause: leader}, {at: 1s, when: any campaigns, for: 10ms, pause: it}]'
-shrinks=(--for 'elections_without_crash > 0' --as-test --twin raft.election_timeout=600ms..900ms -o shrunk.yaml)
+shrinks=(--for 'false_failovers > 0' --as-test --twin raft.election_timeout=600ms..900ms -o shrunk.yaml)
 ends_with 1 shrink stalls.yaml "${shrinks[@]}"
 ends_with 0 shrink stalls.yaml "${shrinks[@]}" --set 'faults=[{at: 1s, for: 250ms, pause: leader}]'
 ends_with 0 run shrunk.yaml --set raft.election_timeout=600ms..900ms

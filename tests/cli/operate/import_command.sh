@@ -68,7 +68,7 @@ ends_with 0 import etcd.yml --stalls "$measured/m3-stalls.csv" --stalls "$measur
 mv first moved
 { sed '/^faults:/,/^$/d' moved/mine.yaml; echo faults:; printf '  - {at: %ss, transfer: n1}\n' 10 $(seq 53 65 573); } >moved/again.yaml
 deposed() { ends_with 0 sweep moved/again.yaml --seeds 1..4 --set etcd.heartbeat-interval=$1 --set etcd.election-timeout=$2 --db "$1.db" --quiet
-    [ "$(sqlite3 "$1.db" "SELECT avg(value) BETWEEN $3 FROM metric WHERE name = 'hiccup_elections'")" = 1 ] || fail "$1/$2 ms: not $3"; }
+    [ "$(sqlite3 "$1.db" "SELECT avg(value) BETWEEN $3 FROM metric WHERE name = 'false_failovers'")" = 1 ] || fail "$1/$2 ms: not $3"; }
 deposed 100 1000 '0.2 AND 1.5'
 deposed 50 500 '1.5 AND 4'
 deposed 15 150 '6 AND 13'

@@ -109,7 +109,7 @@ inside best.yaml says '# The test is unchecked'
 # ---- A run without a value passes ----
 write s.yaml 'system: mongodb' 'mongodb: {electionTimeoutMillis: 2000, heartbeatIntervalMillis: 500}' 'cluster: {nodes: 3}' \
     'duration: 1m' 'faults: [{at: 30s, for: 3.5s, isolate: leader}]'
-for condition in 'elections_without_crash > 0' 'failover_time.max > 1s'; do
+for condition in 'false_failovers > 0' 'failover_time.max > 1s'; do
     tests "$condition"
     fixes mongodb.electionTimeoutMillis=10000
     non_fixes mongodb.electionTimeoutMillis=2500

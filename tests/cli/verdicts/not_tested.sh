@@ -97,7 +97,6 @@ cannot_fail() { # EXPECTATION TEXT
 scenario 'duration: 2s' 'expect: [startup_time < 10s, elections < 1000, availability > 0%, messages > 0]' && is_tested
 cannot_fail 'elections >= 0' 'the condition is true for every value'
 cannot_fail 'availability <= 100% or elections < 2' 'the condition is true for every value'
-cannot_fail 'hiccup_elections == 0' 'is always 0 without `hiccups`'
 cannot_fail 'stale_writes == 0' 'is always 0 without a `workload`'
 ends_with 1 run s.yaml --set workload.interval=100ms && matches 'FAIL +stale_writes'
 

@@ -6,7 +6,7 @@ write() { printf '%s\n' "${@:2}" >"$1"; }
 
 # ---- Options that show more do not test less. Seed 1 passes, but half of the others fail. ----
 write runs.yaml 'system: etcd' 'etcd: {election-timeout: 700}' 'cluster: {nodes: 3}' 'runs: 20' 'duration: 20s' \
-    'faults: [{at: 8s..10s, for: 800ms, pause: leader}]' 'expect: [elections_without_crash == 0]'
+    'faults: [{at: 8s..10s, for: 800ms, pause: leader}]' 'expect: [false_failovers == 0]'
 ends_with 1 run runs.yaml --all --json && is 'scenarios[0].runs' 20
 ends_with 0 run runs.yaml --all --seed 1
 ends_with 1 run runs.yaml --trace t.txt && says '--seed'

@@ -45,8 +45,6 @@ is fault 2
 attributes false_failovers one
 why --for 'false_failovers > 0'
 is fault 2
-why --for 'elections_without_crash > 0'
-is fault 2
 why --for 'startup_time > 1ms'
 is outage.number 0
 

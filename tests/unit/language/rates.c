@@ -20,7 +20,8 @@ static bool bound_of(const char *text, struct objective_bound *bound, struct dia
 {
     struct arena arena = {0};
     const struct source source = {"-", text, strlen(text)};
-    const struct objective_term *t = objective_parse(&arena, yaml_read(&arena, &source, 0, d), d);
+    const struct objective_term *t
+        = objective_parse(&arena, yaml_read(&arena, &source, 0, d), false, d);
     if (t != NULL)
         *bound = t->bound;
     arena_free(&arena);

@@ -22,8 +22,8 @@ static void expect_warning(const char *text, const char *kind)
 
 Test(warnings, a_comparison_with_a_constant_metric_still_tests_its_other_metrics)
 {
-    expect_warning(RAFT "expect: [elections - hiccup_elections < 9]\n", NULL);
-    expect_warning(RAFT "expect: [hiccup_elections <= elections]\n", "unmeasured");
+    expect_warning(RAFT "expect: [elections + stale_writes < 9]\n", NULL);
+    expect_warning(RAFT "expect: [stale_writes <= elections]\n", "unmeasured");
     expect_warning(RAFT "expect: [elections < 9 and stale_writes == 0]\n", "unmeasured");
 }
 

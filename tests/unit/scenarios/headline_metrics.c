@@ -1,4 +1,4 @@
-/* The totals, elections_without_crash, and the other names of metrics. */
+/* The totals, and the other names of metrics. */
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -71,6 +71,6 @@ Test(headline_metrics, a_pause_and_a_partition_are_no_crash_and_not_spurious)
     run(RAFT "faults: [{at: 2s, for: 1s, pause: leader}, {at: 6s, for: 1s, isolate: leader},\n"
              "         {at: 10s, for: 1s, crash: leader}, {at: 14s, stop: leader}]\n");
     cr_expect_eq(metric("leader_changes"), 4);
-    cr_expect_eq(metric("elections_without_crash"), 2);
+    cr_expect_eq(metric("false_failovers"), 2);
     cr_expect_eq(metric("spurious_elections"), 0);
 }

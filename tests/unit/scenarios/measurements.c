@@ -249,7 +249,7 @@ Test(measurements, a_released_lease_is_a_transfer_during_and_after_the_start)
         run(scenarios[i], 1);
         cr_expect_eq(election(2)->trigger, TRIGGER_TRANSFER, "scenario %u", i);
         cr_expect_eq(metric("leader_changes"), 1, "scenario %u", i);
-        cr_expect_eq(metric("elections_without_crash"), 0, "scenario %u", i);
+        cr_expect_eq(metric("false_failovers"), 0, "scenario %u", i);
     }
 }
 

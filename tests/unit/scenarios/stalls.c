@@ -43,7 +43,7 @@ Test(stalls, only_the_elections_that_they_cause_are_theirs)
               "hiccups: [{pause: all, every: \"exponential(1s)\", for: 20ms},\n"
               "  {pause: leader, every: 5m, for: 4s}]");
     cr_expect_eq(running_metric(&r, "elections"), 5);
-    cr_expect_eq(running_metric(&r, "hiccup_elections"), 2);
+    cr_expect_eq(running_metric(&r, "false_failovers"), 2);
     cr_assert_eq(result->fault_count, 5);
     cr_expect_eq(result_fault(result, result->faults[4].occurrence + 1), &result->faults[4]);
     cr_expect_null(result_fault(result, 1));
@@ -58,7 +58,7 @@ Test(stalls, together_makes_one_stall_of_all_machines)
     struct running apart, together;
     (void) run(&apart, STALLS "}]");
     (void) run(&together, STALLS ", together: true}]");
-    cr_expect_gt(running_metric(&apart, "hiccup_elections"), 0);
+    cr_expect_gt(running_metric(&apart, "false_failovers"), 0);
     cr_expect_eq(together.scenario->hiccup_count, 1);
     cr_expect_eq(together.record.result.faults[0].target_count, 3);
     running_close(&apart);

@@ -235,7 +235,7 @@ Test(system_rules, the_next_failover_of_a_partitioned_master_begins_with_its_cra
 {
     always(SPLIT_PAIR(", {at: 110s, crash: n2}"), "failover_time.max", 10, 10);
     always(SPLIT_PAIR(", {at: 80s, for: 5s, crash: n2}"), "failover_time.max", 8, 9);
-    always(SPLIT_PAIR(", {at: 80s, for: 5s, crash: n2}"), "elections_without_crash", 1, 1);
+    always(SPLIT_PAIR(", {at: 80s, for: 5s, crash: n2}"), "false_failovers", 1, 1);
 }
 
 Test(system_rules, without_a_majority_each_side_of_a_partition_has_its_own_failovers)
