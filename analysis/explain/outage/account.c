@@ -464,7 +464,11 @@ static struct sim_range book_stall(struct accountant *a, const struct history *h
     node_id peer = NODE_NONE;
     for (; r != NULL && r->kind != RECORD_TIMER_FIRED; r = outage_step_back(h, r))
         peer = r->kind == RECORD_SENT ? r->peer : peer;
-    if (r == NULL || r->at <= a->period.min
+    if (r == NULL || r->at <= a->period.min)
+        return time;
+    /* If a fault ended after that timer, the commit may have waited for the fault instead. */
+    const struct sim_range since = {r->at + 1, a->period.max};
+    if (history_first(h, NODE_NONE, INTEREST(FAULT_ENDED), since) != NULL
         || book_if_named(a, h, r, outage_timer_sends_alone(h, r, peer, a->period.min), &time))
         return time;
     for (unsigned tries = 0; r > h->records && r->at > a->period.min && tries < PEER_TIMERS_MAX;

@@ -20,6 +20,14 @@ ends_with 0 why loss.yaml --outage 1
 says 'usable leader, but no write succeeded'
 omits 'backed off'
 
+# Nor does a leader whose disk stalls, although it sends only heartbeats meanwhile.
+for length in 3s 17s; do
+    scenario consul "faults: [{at: 60s, for: $length, disk_stall: leader}]" >disk.yaml
+    ends_with 0 why disk.yaml --outage 1
+    says 'usable leader, but no write succeeded (`faults.0`)'
+    omits 'backed off'
+done
+
 # A secondary replicates from another one, which freezes.
 scenario mongodb 'faults: [{at: 15s, transfer: n1}, {at: 20s, for: 25s, partition: {bridge: n3}}, {at: 72s, pause: n3}]' >chain.yaml
 ends_with 0 why chain.yaml --outage 4
