@@ -63,7 +63,10 @@ static void put_remarks(FILE *out, const struct scenario *s,
                         const struct contributor_list *contributors)
 {
     const struct contributor *first = contributors->all;
-    if (first->kind == CONTRIBUTOR_RANGE)
+    if (first->kind == CONTRIBUTOR_RANGE && first->width == 0)
+        fprintf(out, " A vote takes about %s, and the timeout has no random part.",
+                phrase_time(first->vote_time).text);
+    else if (first->kind == CONTRIBUTOR_RANGE)
         fprintf(out, " A vote takes about %s, and the timeouts differ by at most %s.",
                 phrase_time(first->vote_time).text, phrase_time(first->width).text);
     const bool is_too_slow

@@ -23,6 +23,10 @@ blames_range 22 56
 ends_with 0 why s.yaml --json --for 'storms > 0' --seed 32
 is 'cures[0].settings[0].value' 500ms..1s
 
+scenario 500ms
+ends_with 0 why s.yaml --no-advice
+says 'the timeout has no random part'
+
 # ---- A fault can make the votes that slow -------------------------------------------------------------
 scenario 500ms..520ms 'faults: [{at: 5s, latency: 20ms..25ms}, {at: 10s, crash: leader}]'
 ask --seed 5
