@@ -402,6 +402,18 @@ struct blame blame_start(struct counterfactuals *x, struct run_symptom symptom)
 
 /* ---- Output ---------------------------------------------------------------------------------- */
 
+/* What is left of the symptom without the fault, as the end of a sentence. */
+static void print_remainder(FILE *out, const struct blame *b, const char *noun)
+{
+    const struct phrase left = phrase_time(b->left);
+    if (b->left > 0 && b->symptom.begin == 0 && b->symptom.kind == RUN_SYMPTOM_NO_LEADER)
+        fprintf(out, "the start takes %s.", left.text);
+    else if (b->left > 0)
+        fprintf(out, "the %s begins later, and only %s of this period remain.", noun, left.text);
+    else
+        fprintf(out, "this %s does not happen.", noun);
+}
+
 static void print_outcome(FILE *out, const struct run_record *record, const struct blame *b)
 {
     static const struct {
@@ -414,24 +426,20 @@ static void print_outcome(FILE *out, const struct run_record *record, const stru
                  [RUN_SYMPTOM_STALE_WRITES] = {"stale write", "stale writes"},
                  [RUN_SYMPTOM_LOST_WRITES] = {"loss", "such losses"}};
     const char *noun = nouns[b->symptom.kind].one;
-    const struct phrase left = phrase_time(b->left);
     switch (b->outcome) {
     case BLAME_NO_FAULTS:
         return;
     case BLAME_CONFIRMED:
         fprintf(out, "%s: without %s, ", counterfactual_verdict(record->scenario),
                 fault_occurrence_name(record, b->fault).text);
-        if (b->left > 0 && b->symptom.begin == 0 && b->symptom.kind == RUN_SYMPTOM_NO_LEADER)
-            fprintf(out, "the start takes %s.", left.text);
-        else if (b->left > 0)
-            fprintf(out, "the %s begins later, and only %s of this period remain.", noun,
-                    left.text);
-        else
-            fprintf(out, "this %s does not happen.", noun);
+        print_remainder(out, b, noun);
         return;
     case BLAME_INDIRECT:
-        fprintf(out, "Without %s, this %s does not happen. That fault was over %s earlier, ",
-                fault_occurrence_name(record, b->fault).text, noun,
+        fputs("Without a past fault", out);
+        fault_print_aside(out, record, b->fault, NO_FAULT);
+        fputs(", ", out);
+        print_remainder(out, b, noun);
+        fprintf(out, " That fault ended %s earlier, ",
                 phrase_time(age_of(&record->result, b->fault, b->symptom.begin)).text);
         wording_put(out, &record->scenario->wording,
                     "so the effect may be indirect: another leader, or other random timing.");
@@ -511,6 +519,13 @@ void blame_print(FILE *out, const char *before, const struct run_record *record,
         fault_print(out, record, b->second);
         fputs(").", out);
     }
+}
+
+void blame_print_aside(FILE *out, const struct run_record *record, const struct blame *b,
+                       uint32_t known)
+{
+    if (b->outcome != BLAME_INDIRECT)
+        fault_print_aside(out, record, b->fault, known);
 }
 
 void blame_print_cause(FILE *out, const struct run_record *record, const struct blame *b)

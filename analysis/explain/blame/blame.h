@@ -30,7 +30,7 @@ struct run_symptom {
 enum blame_outcome {
     BLAME_NO_FAULTS,   /* no fault had begun, so there is nothing to omit */
     BLAME_CONFIRMED,   /* the symptom disappears without `fault` */
-    BLAME_INDIRECT,    /* so it does, but that may be chance; see fault_is_past() */
+    BLAME_INDIRECT,    /* the same, but `fault` had long been over; see fault_is_past() */
     BLAME_EITHER,      /* it disappears only without both `fault` and `second` */
     BLAME_UNCONFIRMED, /* it stays without `fault` */
     BLAME_SEVERAL,     /* it disappears without all faults, but no single one was found */
@@ -73,6 +73,10 @@ struct blame blame_start(struct counterfactuals *x, struct run_symptom symptom);
  * already described and tested, or NO_FAULT. */
 void blame_print(FILE *out, const char *before, const struct run_record *record,
                  const struct blame *b, uint32_t known);
+/* fault_print_aside() for the blamed fault, after the words of a cause. It omits a fault whose
+ * effect may be indirect, because those words are then about something else. */
+void blame_print_aside(FILE *out, const struct run_record *record, const struct blame *b,
+                       uint32_t known);
 /* Writes lines with the fault behind a safety problem, and its test. */
 void blame_print_cause(FILE *out, const struct run_record *record, const struct blame *b);
 /* Writes the number of a fault, from 1; null for NO_FAULT. */

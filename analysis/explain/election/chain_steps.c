@@ -184,7 +184,8 @@ static void add_event(struct writer *t, const struct record *r, const char *whos
         put_lost_reach(t, out);
     }
     uint32_t fault = fault_of_event(t, r);
-    if (fault == NO_FAULT && r == t->e->lost)
+    if (fault == NO_FAULT && r == t->e->lost
+        && !fault_is_past(t->record->scenario, &t->record->result, t->e->fault, r->at))
         fault = t->e->fault;
     t->names_blamed |= fault == t->e->fault;
     put_fault(t, fault);

@@ -92,7 +92,7 @@ static bool begin_cause(struct search *s, uint32_t traced)
 
 static void end_cause(struct search *s)
 {
-    fault_print_aside(s->out, s->record, s->into->fault, s->known);
+    blame_print_aside(s->out, s->record, &s->into->blame, s->known);
     fputc('.', s->out);
 }
 

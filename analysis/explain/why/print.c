@@ -63,16 +63,17 @@ void why_print_excused(FILE *out, const char *before, const struct problem_table
 
 /* ---- An election, and --twin ----------------------------------------------------------------- */
 
-static void print_heading(FILE *out, const struct run_record *record, const struct history *h,
-                          const struct explanation *e, uint32_t known)
+static void print_heading(FILE *out, const struct run_record *record,
+                          const struct why_election *found, uint32_t known)
 {
+    const struct explanation *e = &found->explanation;
     const struct election_row *row = e->election;
     fprintf(out, "Election %" PRIu32 " happened because ", row->number);
     headline_cause(out, record, e->cause, e->fault, row->lost,
                    root_cause_about(record->scenario, e->cause));
-    fault_print_aside(out, record, e->fault, known);
+    blame_print_aside(out, record, &found->blame, known);
     fputc('.', out);
-    headline_settings(out, "\n", h, record, e);
+    headline_settings(out, "\n", &found->history, record, e);
     headline_return(out, "\n", record, e);
     headline_split_brain(out, "\n", record, row);
 }
@@ -80,7 +81,7 @@ static void print_heading(FILE *out, const struct run_record *record, const stru
 void why_print_election(FILE *out, const struct run_record *record,
                         const struct why_election *found, uint32_t known)
 {
-    print_heading(out, record, &found->history, &found->explanation, known);
+    print_heading(out, record, found, known);
     fputs(found->obstacles, out);
     quorum_loss_print(out, "\n", &found->quorum);
     quorum_print_margin(out, "\n", &found->quorum, &record->result, found->blame.fault);
@@ -96,8 +97,8 @@ void why_print_election(FILE *out, const struct run_record *record,
 void why_election_to_screen(struct why_screen *screen, const struct why_election *found)
 {
     struct builder b;
-    print_heading(builder_open(&b, &screen->overview->arena), screen->record, &found->history,
-                  &found->explanation, screen->has_problem ? screen->overview->known : NO_FAULT);
+    print_heading(builder_open(&b, &screen->overview->arena), screen->record, found,
+                  screen->has_problem ? screen->overview->known : NO_FAULT);
     const char *timeline = builder_close(&b);
     if (!screen->has_problem) /* the parts of the outage name the timeout */
         timeline = arena_text(&screen->overview->arena, timeline, strcspn(timeline, "\n"));

@@ -46,7 +46,8 @@ is outage.fault 1
 is outage.experiment indirect
 for topic in --election=4 --outage=3; do
     ask --seed 3 $topic
-    omits 'leader crashed' 'confirms the cause'
+    omits 'leader crashed' 'confirms the cause' '(by itself|answered it) \(`faults'
+    says 'may be indirect' '(`faults.0`: n1 crashes at 30 s for 10 s)'
 done
 
 # ---- The cost of a fault includes a later outage: the sentinels wait before their next failover -------
