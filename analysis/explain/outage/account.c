@@ -220,7 +220,8 @@ static void book_step(struct accountant *a, sim_ns *totals, const struct record 
         return;
     case RECORD_DELIVERED:
     case RECORD_LOST:
-        book(a, name_message(a, earlier), time, r->node, r->peer);
+        /* `earlier` can be the delivery of a message that this one repeats. */
+        book(a, name_message(a, history_cause(a->history, r)), time, r->node, r->peer);
         return;
     case RECORD_DISCONNECTED:
         book(a,

@@ -50,6 +50,10 @@ scenario 'system: etcd' 'faults: [{at: 30s, for: 70s, isolate: all}]'
 ask
 takes retransmissions '' 35 60
 takes wait election-timeout 0 5
+# So they do after message loss, although some requests have arrived meanwhile.
+ask --set 'faults=[{at: 30s, for: 60s, loss: 60%}]'
+takes retransmissions '' 15 17
+takes messages '' 0 1
 
 # An ordinary failover keeps its waits.
 for system in redis_sentinel etcd_lock patroni etcd; do
