@@ -367,7 +367,7 @@ static void book_blockage(struct accountant *a, const struct blockage *b, struct
         while (blocker->until <= at)
             *blocker = blocker_next(&a->record->result, a->history, *blocker);
         end = blocker->until < time.max ? blocker->until : time.max;
-        piece.fault = blocker->fault;
+        piece.fault = blocker_fault(a->record, blocker, b);
         book(a, piece, (struct sim_range){at, end}, NODE_NONE, NODE_NONE);
     }
 }

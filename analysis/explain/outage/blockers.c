@@ -88,3 +88,15 @@ struct blocker blocker_next(const struct run_result *result, const struct histor
     }
     return next;
 }
+
+uint32_t blocker_fault(const struct run_record *record, const struct blocker *blocker,
+                       const struct blockage *b)
+{
+    const struct scenario *s = record->scenario;
+    if (!b->first.is_of_services || !ends_processes(&record->result, blocker->fault))
+        return blocker->fault;
+    for (node_id id = s->nodes; id < s->nodes + s->services; id++)
+        if (fault_hits(&record->result, blocker->fault, id))
+            return blocker->fault;
+    return NO_FAULT;
+}

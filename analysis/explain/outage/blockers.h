@@ -16,5 +16,9 @@ struct blocker blocker_first(const struct run_result *result, const struct block
 /* For a quorum that is still lost at `last.until`. The result has a later `until`. */
 struct blocker blocker_next(const struct run_result *result, const struct history *h,
                             struct blocker last);
+/* The fault to name for this blockage, or NO_FAULT. The crash of a member can begin an outage, but
+ * is not why services are missing. */
+uint32_t blocker_fault(const struct run_record *record, const struct blocker *blocker,
+                       const struct blockage *b);
 
 #endif

@@ -15,6 +15,8 @@ scenario 'system: redis_sentinel' 'redis_sentinel: {down-after-milliseconds: 100
     'faults: [{at: 30s, for: 60s, kill: store}, {at: 40s, kill: leader}]'
 ask
 takes obstacle down-after-milliseconds 205 210
+says 'none of the sentinels is up'
+omits 'is up, after `faults.1`' # that fault killed the master
 ask --set faults.1.for=200s
 takes obstacle down-after-milliseconds 145 150
 ask --set faults.0.for=15s # the link was down for only 5 s
