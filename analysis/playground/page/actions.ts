@@ -32,82 +32,35 @@ function memberActions(name: string, { standing }: ServerState): Action[] {
 
 // Actions on one server in its present state.
 export function serverActions(scene: Scene, node: number, time: number): Action[] {
-    const name = scene.selectorOf(node);
-    const state = scene.stateOf(node, time);
-    const changes = memberActions(name, state);
-    if (!state.running && state.standing === "spare")
-        return changes;
-    if (!state.running)
-        return [
-            {
-                words : "Start it again",
-                about : "The server starts with what is on its disk.",
-                entries : () => [`restart: ${name}`]
-            },
-            ...changes
-        ];
-    const isMember = node < scene.told.members;
-    const leads = state.role === Role.leader;
-    const {leader} = scene.told.words;
-    const actions: Action[] = [
-        {
-            words : "Kill it",
-            about : "The process ends at once. It stays down until you start it again.",
-            entries : () => [`kill: ${name}`]
-        },
-        {
-            words : "Switch off its machine",
-            about : "It starts again after the chosen time.",
-            lasts : true,
-            entries : () => [`crash: ${name}`]
-        },
-        {
-            words : "Freeze it",
-            about : "The process stands still, and does not notice.",
-            lasts : true,
-            entries : () => [`pause: ${name}`]
-        },
-        {
-            words : "Isolate it",
-            about : "All messages from and to this server are lost.",
-            lasts : true,
-            entries : () => [`isolate: ${name}`]
-        },
-        {
-            words : "Stall its disk",
-            about : "The disk finishes no write.",
-            lasts : true,
-            entries : () => [`disk_stall: ${name}`]
-        },
-    ];
-    if (isMember && scene.told.can_transfer)
-        actions.push(
-            leads ? {
-                words : "Make it hand over",
-                about : `An operator asks the ${leader} to hand over its leadership.`,
-                entries : () => ["transfer: follower"]
-            }
-                  : {
-                        words : `Make it the ${leader}`,
-                        about : `An operator asks the ${leader} to hand over to this server.`,
-                        entries : () => [`transfer: ${name}`]
-                    },
-        );
+  const name = scene.selectorOf(node);
+  const state = scene.stateOf(node, time);
+  const changes = memberActions(name, state);
+  if (!state.running && state.standing === "spare") return changes;
+  if (!state.running)
+    return [{ words: "Start it again", about: "The server starts with what is on its disk.", entries: () => [`restart: ${name}`] }, ...changes];
+  const isMember = node < scene.told.members;
+  const leads = state.role === Role.leader;
+  const { leader } = scene.told.words;
+  const actions: Action[] = [
+    { words: "Kill it", about: "The process ends at once. It stays down until you start it again.", entries: () => [`kill: ${name}`] },
+    { words: "Switch off its machine", about: "It starts again after the chosen time.", lasts: true, entries: () => [`crash: ${name}`] },
+    { words: "Freeze it", about: "The process stands still, and does not notice.", lasts: true, entries: () => [`pause: ${name}`] },
+    { words: "Isolate it", about: "All messages from and to this server are lost.", lasts: true, entries: () => [`isolate: ${name}`] },
+    { words: "Stall its disk", about: "The disk finishes no write.", lasts: true, entries: () => [`disk_stall: ${name}`] },
+  ];
+  if (isMember && scene.told.can_transfer)
     actions.push(
-        {
-            words : "Move its clock",
-            about : "The time of day jumps. With a minus, it jumps back.",
-            field : {label : "by", value : "5s"},
-            entries : ({value}) => [`clock_jump: ${name}, by: ${value}`]
-        },
-        {
-            words : "Make its clock run wrong",
-            about : "Faster from now on; with a minus, slower.",
-            field : {label : "by", value : "-10%"},
-            entries : ({value}) => [`clock_drift: ${name}, to: ${value}`]
-        },
+      leads
+        ? { words: "Make it hand over", about: `An operator asks the ${leader} to hand over its leadership.`, entries: () => ["transfer: follower"] }
+        : { words: `Make it the ${leader}`, about: `An operator asks the ${leader} to hand over to this server.`, entries: () => [`transfer: ${name}`] },
     );
-    return [...actions, ...changes ];
+  actions.push(
+    { words: "Move its clock", about: "The time of day jumps. With a minus, it jumps back.", field: { label: "by", value: "5s" },
+      entries: ({ value }) => [`clock_jump: ${name}, by: ${value}`] },
+    { words: "Make its clock run wrong", about: "Faster from now on; with a minus, slower.", field: { label: "by", value: "-10%" },
+      entries: ({ value }) => [`clock_drift: ${name}, to: ${value}`] },
+  );
+  return [...actions, ...changes];
 }
 
 // Actions on the messages between two servers, in the chosen directions.

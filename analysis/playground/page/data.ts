@@ -1,6 +1,6 @@
 // What the file contains besides the program: the scenario, the engine, and all shipped scenarios.
-import {counterfactualChanges} from "./edit";
-import type {Ask, Question} from "./engine";
+import { counterfactualChanges } from "./edit";
+import type { Ask, Question } from "./engine";
 
 export interface PageData {
   name: string; // of the scenario, for the title and for commands
@@ -18,9 +18,8 @@ export function askOf({ name, text, variant, changes, seed, files }: PageData): 
   return { name, text, variant, changes, seed, files };
 }
 
-export function questionOf(data: PageData): Question
-{
-    return {ask : askOf(data), counterfactual : counterfactualChanges(data.twin)};
+export function questionOf(data: PageData): Question {
+  return { ask: askOf(data), counterfactual: counterfactualChanges(data.twin) };
 }
 
 export function textOf(id: string): string {

@@ -26,19 +26,14 @@ export function counterfactualChanges(lines: string): [string, string][] {
 // What is wrong with the lines of a counterfactual run, or "".
 export function counterfactualError(lines: string): string {
   const wrong = lines.split("\n").map((line) => line.trim()).find((line) => line !== "" && !/^[^=:#]+=|^#[^=]*$/.test(line));
-  if (wrong !== undefined)
-      return `“${wrong}” is not a setting. Write KEY=VALUE, such as raft.pre_vote=true.`;
-  return counterfactualChanges(lines).some(([ key ]) => key === "extends")
-             ? "This page cannot read the files that “extends” names."
-             : "";
+  if (wrong !== undefined) return `“${wrong}” is not a setting. Write KEY=VALUE, such as raft.pre_vote=true.`;
+  return counterfactualChanges(lines).some(([key]) => key === "extends") ? "This page cannot read the files that “extends” names." : "";
 }
 
 // What distinguishes a run from the scenario's text.
-export function runLabel(variant: string, changes: [ string, string ][]): string
-{
-    const parts =
-        [...(variant === "" ? [] : [ variant ]), ...changes.map((change) => change.join("=")) ];
-    return parts.length === 0 ? "as written" : parts.join(", ");
+export function runLabel(variant: string, changes: [string, string][]): string {
+  const parts = [...(variant === "" ? [] : [variant]), ...changes.map((change) => change.join("="))];
+  return parts.length === 0 ? "as written" : parts.join(", ");
 }
 
 export function counterfactualName(lines: string): string {

@@ -128,20 +128,16 @@ export class Editor {
   }
 
   // Adds lines, marks them, and scrolls to them. `others` are further changes of the same step.
-  add(change: TextChange, others: TextChange[]): void
-  {
-      const changes = this.view.state.changes([ change, ...others ]);
-      const begin = changes.mapPos(change.from, -1);
-      const from = begin + (/^\s*\n/.exec(change.insert)?.[0].length ?? 0);
-      const to = begin + change.insert.trimEnd().length;
-      this.view.dispatch({
-          changes,
-          effects : [
-              flash.of({from : Math.min(from, to), to}),
-              EditorView.scrollIntoView(to, {y : "center"})
-          ],
-          annotations : isolateHistory.of("full"),
-      });
+  add(change: TextChange, others: TextChange[]): void {
+    const changes = this.view.state.changes([change, ...others]);
+    const begin = changes.mapPos(change.from, -1);
+    const from = begin + (/^\s*\n/.exec(change.insert)?.[0].length ?? 0);
+    const to = begin + change.insert.trimEnd().length;
+    this.view.dispatch({
+      changes,
+      effects: [flash.of({ from: Math.min(from, to), to }), EditorView.scrollIntoView(to, { y: "center" })],
+      annotations: isolateHistory.of("full"),
+    });
   }
 
   change(changes: TextChange[]): void {

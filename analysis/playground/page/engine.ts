@@ -77,7 +77,7 @@ export interface Told {
   run: RunResult;
 }
 
-export const hasServices = ({nodes, members}: Told): boolean => nodes.length > members;
+export const hasServices = ({ nodes, members }: Told): boolean => nodes.length > members;
 export const IGNORE_STORE = "ignore_store"; // a key of the scenario
 
 export interface Ask {
@@ -91,8 +91,8 @@ export interface Ask {
 
 // A run, and the further changes of its counterfactual run, if it has one.
 export interface Question {
-    ask: Ask;
-    counterfactual: [ string, string ][];
+  ask: Ask;
+  counterfactual: [string, string][];
 }
 
 // The rows that scene.h declares.
@@ -157,18 +157,15 @@ export const EVENTS_MAX = 5_000_000; // an endless storm ends here
 
 // What a simulation holds in the engine's memory.
 interface Held {
-    question: string; // as JSON
-    runs: number[];   // the run, and its counterfactual run
-    words: number[];  // texts that the runs point into
+  question: string; // as JSON
+  runs: number[]; // the run, and its counterfactual run
+  words: number[]; // texts that the runs point into
 }
 
 export class Engine {
-    private shown: Held
-        = {question : "", runs: [], words: []}; // of the last scenario without an error
+  private shown: Held = { question: "", runs: [], words: [] }; // of the last scenario without an error
 
-    private constructor(private readonly wasm: Exports, private readonly system: System)
-    {
-    }
+  private constructor(private readonly wasm: Exports, private readonly system: System) {}
 
   static async start(module: WebAssembly.Module): Promise<Engine> {
     const system = new System(new Map());
@@ -220,34 +217,30 @@ export class Engine {
     for (const word of words) this.wasm.memory_free(word);
   }
 
-  holds(question: Question): boolean
-  {
-      return this.shown.question === JSON.stringify(question);
+  holds(question: Question): boolean {
+    return this.shown.question === JSON.stringify(question);
   }
 
   // Runs a scenario, and its counterfactual run if it has one. Keeps the runs for the other functions;
   // but if the scenario has an error, the earlier runs stay. After an exception, the engine takes no more calls.
-  simulate(question: Question): Both
-  {
-      const {ask} = question;
-      this.system.files = new Map(ask.files) satisfies Files;
-      const held: Held = {question : JSON.stringify(question), runs : [], words : []};
-      const main = this.open(ask, held);
-      if (main.told === undefined) {
-          this.release(held);
-          return {main, counterfactual : undefined, pairs : []};
-      }
-      this.release(this.shown);
-      this.shown = held;
-      // As in a sweep, an algorithm without a store ignores the faults of the store.
-      const forStore: Ask["changes"] = hasServices(main.told) ? [ [ IGNORE_STORE, "true" ] ] : [];
-      const changes = [...ask.changes, ...forStore, ...question.counterfactual ];
-      const counterfactual
-          = question.counterfactual.length === 0 ? undefined : this.open({...ask, changes}, held);
-      if (counterfactual?.told === undefined)
-          return {main, counterfactual, pairs : []};
-      const pairs = this.taken(this.wasm.run_compare(held.runs[0] ?? 0, held.runs[1] ?? 0));
-      return {main, counterfactual, pairs : JSON.parse(pairs ?? "[]") as Pair[]};
+  simulate(question: Question): Both {
+    const { ask } = question;
+    this.system.files = new Map(ask.files) satisfies Files;
+    const held: Held = { question: JSON.stringify(question), runs: [], words: [] };
+    const main = this.open(ask, held);
+    if (main.told === undefined) {
+      this.release(held);
+      return { main, counterfactual: undefined, pairs: [] };
+    }
+    this.release(this.shown);
+    this.shown = held;
+    // As in a sweep, an algorithm without a store ignores the faults of the store.
+    const forStore: Ask["changes"] = hasServices(main.told) ? [[IGNORE_STORE, "true"]] : [];
+    const changes = [...ask.changes, ...forStore, ...question.counterfactual];
+    const counterfactual = question.counterfactual.length === 0 ? undefined : this.open({ ...ask, changes }, held);
+    if (counterfactual?.told === undefined) return { main, counterfactual, pairs: [] };
+    const pairs = this.taken(this.wasm.run_compare(held.runs[0] ?? 0, held.runs[1] ?? 0));
+    return { main, counterfactual, pairs: JSON.parse(pairs ?? "[]") as Pair[] };
   }
 
   explain(election: number, inCounterfactual: boolean): Causes | undefined {

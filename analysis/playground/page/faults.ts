@@ -1,8 +1,8 @@
 // Changes the faults in the scenario's text. Everything else in the text stays as it is, comments included.
-import {instant, type TextChange} from "./edit";
-import type {Ask, Fault} from "./engine";
-import type {Scene} from "./scene";
-import {applied, insertion, Tree} from "./tree";
+import { instant, type TextChange } from "./edit";
+import type { Ask, Fault } from "./engine";
+import type { Scene } from "./scene";
+import { applied, insertion, Tree } from "./tree";
 
 const OF_FAULTS = /^(add_)?faults(\.|$)/; // the keys that change the list of faults
 const UNITS: Record<string, number> = { ns: 1, us: 1e3, ms: 1e6, s: 1e9, m: 60e9, h: 3600e9, d: 86400e9 };
@@ -25,8 +25,7 @@ export function addFaults(text: string, variant: string, entries: string[]): Tex
   if (list?.name === "Alias") throw new Error(`The faults are the alias \`${tree.source(list)}\`. Add the fault to its list in the text.`);
   if (list === undefined || last === undefined) return { from: pair.from, to: tree.end(pair), insert: `${tree.key(pair)}:${tree.listFor(pair, entries)}` };
   if (list.name === "FlowSequence") return insertion(tree.end(last), entries.map((entry) => `, ${entry}`).join(""));
-  return insertion(tree.lineEnd(last),
-                   entries.map((entry) => `\n${tree.indent(list)}- ${entry}`).join(""));
+  return insertion(tree.lineEnd(last), entries.map((entry) => `\n${tree.indent(list)}- ${entry}`).join(""));
 }
 
 // Makes these entries the run's only faults, in the last mapping that sets any.
@@ -34,10 +33,7 @@ function replaceFaults(tree: Tree, variant: string, entries: string[]): TextChan
   const pairs = tree.layers(variant).map((map) => map.getChildren("Pair").filter((pair) => OF_FAULTS.test(tree.key(pair))));
   const [first, ...others] = pairs.filter((some) => some.length > 0).at(-1) ?? [];
   if (first === undefined) return [newList(tree, "faults", entries)];
-  return [
-      {from : first.from, to : tree.end(first), insert : `faults:${tree.listFor(first, entries)}`},
-      ...others.map((pair) => tree.removal(pair))
-  ];
+  return [{ from: first.from, to: tree.end(first), insert: `faults:${tree.listFor(first, entries)}` }, ...others.map((pair) => tree.removal(pair))];
 }
 
 // Moves the lists of `--set faults=…` and `--set add_faults=…` into the text, where the visitor can see and change them.

@@ -17,9 +17,7 @@ export function drawLedger(pen: Pen, colours: Record<string, string>, scene: Sce
   const left = top.x - (cells * CELL) / 2;
   const writes = scene.writesUpTo(time, cells);
   const old = `an old ${scene.told.words.leader}`;
-  const key = writes.some((one) => one.stale) ? `; red: by ${old}`
-              : writes.some((one) => !one.accepted) ? "; crossed out: refused"
-                                                    : "";
+  const key = writes.some((one) => one.stale) ? `; red: by ${old}` : writes.some((one) => !one.accepted) ? "; crossed out: refused" : "";
   pen.textAlign = "center";
   pen.textBaseline = "middle";
   pen.font = "13px system-ui, sans-serif";

@@ -1,39 +1,31 @@
 // Connects the parts of the page. The text of the scenario is the only truth: each action changes the
 // text, and each change of the text runs the scenario again from the start.
-import {counterfactualIdeas} from "./actions";
-import {Client} from "./client";
-import {connectKeys, connectTabs, get} from "./controls";
-import {counterfactualList, ideaButtons} from "./counterfactual";
-import {askOf, loadData, loadScenarios, type PageData, questionOf, textOf} from "./data";
-import {Drafts} from "./drafts";
-import {counterfactualError, counterfactualName, instant, runLabel} from "./edit";
-import {Editor, inWords} from "./editor";
-import {
-    type Answer,
-    type Ask,
-    type Both,
-    hasServices,
-    IGNORE_STORE,
-    type Pair,
-    type Span
-} from "./engine";
-import {addFaults, endLinkFaults, removeFaults} from "./faults";
-import {hintFor, restingTime} from "./hint";
-import {Lessons} from "./lessons";
-import {limits} from "./limits";
-import {Menu} from "./menu";
-import {EventList, Messages, seconds, showFigures, Why, withCode} from "./panels";
-import {picture, vectorPicture, type View} from "./picture";
-import {Player} from "./player";
-import {Scene} from "./scene";
-import {cluster, remarks, situation, voting} from "./sentences";
-import {setValue} from "./settings";
-import {copyCommand, copyLink, save, unpackLink} from "./share";
-import {button, Stage} from "./stage";
-import {overrideList, Switch} from "./switch";
-import {TimeBar} from "./timebar";
-import {Tree} from "./tree";
-import type {Pen} from "./vector";
+import { counterfactualIdeas } from "./actions";
+import { Client } from "./client";
+import { connectKeys, connectTabs, get } from "./controls";
+import { counterfactualList, ideaButtons } from "./counterfactual";
+import { askOf, loadData, loadScenarios, type PageData, questionOf, textOf } from "./data";
+import { Drafts } from "./drafts";
+import { counterfactualError, counterfactualName, instant, runLabel } from "./edit";
+import { Editor, inWords } from "./editor";
+import { type Answer, type Ask, type Both, hasServices, IGNORE_STORE, type Pair, type Span } from "./engine";
+import { addFaults, endLinkFaults, removeFaults } from "./faults";
+import { hintFor, restingTime } from "./hint";
+import { Lessons } from "./lessons";
+import { limits } from "./limits";
+import { Menu } from "./menu";
+import { EventList, Messages, seconds, showFigures, Why, withCode } from "./panels";
+import { picture, vectorPicture, type View } from "./picture";
+import { Player } from "./player";
+import { Scene } from "./scene";
+import { cluster, remarks, situation, voting } from "./sentences";
+import { setValue } from "./settings";
+import { copyCommand, copyLink, save, unpackLink } from "./share";
+import { button, Stage } from "./stage";
+import { overrideList, Switch } from "./switch";
+import { TimeBar } from "./timebar";
+import { Tree } from "./tree";
+import type { Pen } from "./vector";
 
 declare const WORKER: string; // the worker's program, put in by the build
 
@@ -50,8 +42,8 @@ class Page {
   private pairs: Pair[] = []; // the elections of both
   private scenarios = new Map<string, string>();
   private sceneLabel = ""; // its caption beside a counterfactual run
-  private wanted = 0;      // counts the changes; only the run of the last one is shown
-  private isBusy = false;  // that run is not there yet
+  private wanted = 0; // counts the changes; only the run of the last one is shown
+  private isBusy = false; // that run is not there yet
   private isFresh = false; // the next run is the first one of its scenario
   private opened = ""; // the text before the visitor's edits
   private injected: string | undefined; // the text with a new fault, until its run is shown
@@ -73,12 +65,23 @@ class Page {
   private readonly algorithms = new Switch(get("set-algorithm", HTMLSelectElement), "algorithm", (changes) => this.override(changes));
   private readonly sizes = new Switch(get("set-nodes", HTMLSelectElement), "cluster.nodes", (changes) => this.override(changes));
   private readonly still = window.matchMedia("(prefers-reduced-motion: reduce)");
-  private readonly player = new Player(() => this.scene, (time, speed) => this.draw(time, speed));
-  private readonly menu = new Menu(get("menu", HTMLDialogElement),
-                                   (entries, isOfService) => this.act(entries, isOfService),
-                                   (scene, ways) => this.restorer(scene, ways));
-  private readonly stage = new Stage((node, peer) => this.pick(this.scene, node, peer), () => this.player.ask());
-  private readonly counterfactualStage = new Stage((node, peer) => this.pick(this.counterfactual, node, peer), () => this.player.ask());
+  private readonly player = new Player(
+    () => this.scene,
+    (time, speed) => this.draw(time, speed),
+  );
+  private readonly menu = new Menu(
+    get("menu", HTMLDialogElement),
+    (entries, isOfService) => this.act(entries, isOfService),
+    (scene, ways) => this.restorer(scene, ways),
+  );
+  private readonly stage = new Stage(
+    (node, peer) => this.pick(this.scene, node, peer),
+    () => this.player.ask(),
+  );
+  private readonly counterfactualStage = new Stage(
+    (node, peer) => this.pick(this.counterfactual, node, peer),
+    () => this.player.ask(),
+  );
   private readonly timeBar = new TimeBar(get("time", HTMLInputElement), get("marks", HTMLElement), (time) => this.go(time));
   private readonly why: Why;
   private readonly eventList: EventList;
@@ -137,8 +140,7 @@ class Page {
     this.sizes.show(this.data.changes);
     const overrides = get("overrides", HTMLElement);
     overrides.hidden = this.data.changes.length === 0;
-    overrides.replaceChildren(
-        ...overrideList(this.data.changes, (changes) => this.override(changes)));
+    overrides.replaceChildren(...overrideList(this.data.changes, (changes) => this.override(changes)));
     const { all, present } = this.drafts;
     const drafts = get("drafts", HTMLOptGroupElement);
     drafts.hidden = all.length === 0;
@@ -234,47 +236,38 @@ class Page {
   }
 
   // Meanwhile, the picture is that of another run. So it stands still, and offers no fault and no command.
-  private showBusy(isBusy: boolean): void
-  {
-      this.isBusy = this.player.isHeld = get("copy", HTMLButtonElement).disabled = isBusy;
-      get("busy", HTMLElement).hidden = !isBusy;
-      document.body.classList.toggle("busy", isBusy);
-      this.player.ask();
+  private showBusy(isBusy: boolean): void {
+    this.isBusy = this.player.isHeld = get("copy", HTMLButtonElement).disabled = isBusy;
+    get("busy", HTMLElement).hidden = !isBusy;
+    document.body.classList.toggle("busy", isBusy);
+    this.player.ask();
   }
 
-  private async run(number: number): Promise<void>
-  {
-      await Promise.resolve(); // all changes of this moment count as one
-      if (number !== this.wanted)
-          return;
-      const question = questionOf(this.edited);
-      try {
-          const both = await this.client.simulate(question);
-          if (number === this.wanted && !this.takeBackFault(question.ask, both)
-              && this.show(question.ask, both)) {
-              this.sceneName = this.runName;
-              this.client.shown = question;
-          }
-      } catch (error) {
-          if (number === this.wanted)
-              this.fail(error instanceof Error ? error.message : String(error));
+  private async run(number: number): Promise<void> {
+    await Promise.resolve(); // all changes of this moment count as one
+    if (number !== this.wanted) return;
+    const question = questionOf(this.edited);
+    try {
+      const both = await this.client.simulate(question);
+      if (number === this.wanted && !this.takeBackFault(question.ask, both) && this.show(question.ask, both)) {
+        this.sceneName = this.runName;
+        this.client.shown = question;
       }
-      if (number === this.wanted)
-          this.showBusy(false);
+    } catch (error) {
+      if (number === this.wanted) this.fail(error instanceof Error ? error.message : String(error));
+    }
+    if (number === this.wanted) this.showBusy(false);
   }
 
   // A click never leaves an error behind, not even in the counterfactual run. True: it has undone one.
-  private takeBackFault(ask: Ask, {main, counterfactual}: Both): boolean
-  {
-      const isCompared = this.counterfactual !== undefined;
-      const [error] = [...main.errors, ...(isCompared ? counterfactual?.errors ?? [] : []) ];
-      if (ask.text !== this.injected || error === undefined)
-          return false;
-      this.injected = undefined;
-      this.editor.undo();
-      this.notify(withCode(`The fault was not added${
-          isCompared ? ", because it must suit both runs" : ""}: ${inWords(error)}.`));
-      return true;
+  private takeBackFault(ask: Ask, { main, counterfactual }: Both): boolean {
+    const isCompared = this.counterfactual !== undefined;
+    const [error] = [...main.errors, ...(isCompared ? (counterfactual?.errors ?? []) : [])];
+    if (ask.text !== this.injected || error === undefined) return false;
+    this.injected = undefined;
+    this.editor.undo();
+    this.notify(withCode(`The fault was not added${isCompared ? ", because it must suit both runs" : ""}: ${inWords(error)}.`));
+    return true;
   }
 
   // While the visitor types, the last valid run stays. Under another name it would be a wrong result.
@@ -335,9 +328,10 @@ class Page {
       place.textContent = place.dataset["word"] === "leader" ? told.words.leader : told.words.follower;
     this.showVariants(told.variants);
     this.say(
-        isIgnored
-            ? "The new fault is not in this run: the run ends before it, or `draw` or a setting replaces the list of faults."
-            : limits(told, counterfactual?.told));
+      isIgnored
+        ? "The new fault is not in this run: the run ends before it, or `draw` or a setting replaces the list of faults."
+        : limits(told, counterfactual?.told),
+    );
     this.stage.show(scene);
     this.showCounterfactual(counterfactual);
     this.timeBar.show(scene);
@@ -438,20 +432,13 @@ class Page {
 
   // Opens the menu of the cluster, of a server, or of a link. The time stands still meanwhile.
   private pick(scene: Scene | undefined, node?: number, peer?: number): void {
-      if (scene === undefined || this.isBusy)
-          return;
-      this.player.pause();
-      const last = scene.told.end_ns - scene.told.settle_ns;
-      if (this.player.time >= last)
-          this.menu.refuse(`No fault can begin after ${
-              seconds(
-                  last)}, because then the run ends or the cluster recovers. Go back in time first.`);
-      else if (node === undefined)
-          this.menu.forCluster(scene);
-      else if (peer === undefined)
-          this.menu.forServer(scene, node, this.player.time);
-      else
-          this.menu.forLink(scene, node, peer);
+    if (scene === undefined || this.isBusy) return;
+    this.player.pause();
+    const last = scene.told.end_ns - scene.told.settle_ns;
+    if (this.player.time >= last) this.menu.refuse(`No fault can begin after ${seconds(last)}, because then the run ends or the cluster recovers. Go back in time first.`);
+    else if (node === undefined) this.menu.forCluster(scene);
+    else if (peer === undefined) this.menu.forServer(scene, node, this.player.time);
+    else this.menu.forLink(scene, node, peer);
   }
 
   private askForCounterfactual(): void {
@@ -468,25 +455,28 @@ class Page {
     this.simulate();
   }
 
-  private act(entries: string[], isOfService: boolean): void
-  {
-      const {text} = this.editor;
-      const lacksStore = isOfService && this.scene !== undefined
-                         && !hasServices(this.scene.told); // only the counterfactual run has one
-      const ignoring = lacksStore ? setValue(new Tree(text), [ IGNORE_STORE ], "true") : undefined;
-      const at = instant(this.player.time, this.player.pace < 0.02);
-      try {
-          this.editor.add(
-              addFaults(text, this.data.variant, entries.map((entry) => `{at: ${at}, ${entry}}`)),
-              ignoring === undefined ? [] : [ ignoring ]);
-          this.injected = this.editor.text;
-      } catch (error) {
-          this.say(error instanceof Error ? error.message : String(error));
-          return;
-      }
-      this.hint.hidden = true;
-      this.notify();
-      this.startPlaying();
+  private act(entries: string[], isOfService: boolean): void {
+    const { text } = this.editor;
+    const lacksStore = isOfService && this.scene !== undefined && !hasServices(this.scene.told); // only the counterfactual run has one
+    const ignoring = lacksStore ? setValue(new Tree(text), [IGNORE_STORE], "true") : undefined;
+    const at = instant(this.player.time, this.player.pace < 0.02);
+    try {
+      this.editor.add(
+        addFaults(
+          text,
+          this.data.variant,
+          entries.map((entry) => `{at: ${at}, ${entry}}`),
+        ),
+        ignoring === undefined ? [] : [ignoring],
+      );
+      this.injected = this.editor.text;
+    } catch (error) {
+      this.say(error instanceof Error ? error.message : String(error));
+      return;
+    }
+    this.hint.hidden = true;
+    this.notify();
+    this.startPlaying();
   }
 
   private restorer(scene: Scene, ways: [string, string][]): (() => void) | undefined {
@@ -527,11 +517,10 @@ class Page {
     if (image !== null) save(`${name}.png`, "image/png", image);
   }
 
-  private copyCommand(): void
-  {
-      // After an error, the picture shows another run.
-      const told = document.body.dataset["traceHash"] === undefined ? undefined : this.scene?.told;
-      void copyCommand(this.ask, told, this.scenarios.get(this.data.name));
+  private copyCommand(): void {
+    // After an error, the picture shows another run.
+    const told = document.body.dataset["traceHash"] === undefined ? undefined : this.scene?.told;
+    void copyCommand(this.ask, told, this.scenarios.get(this.data.name));
   }
 
   // ---- Controls ------------------------------------------------------------------------------
@@ -557,7 +546,9 @@ class Page {
     const settings = get("counterfactual-changes", HTMLTextAreaElement);
     this.on("counterfactual-show", () => settings.setCustomValidity(counterfactualError(settings.value)));
     settings.addEventListener("input", () => settings.setCustomValidity(""));
-    get("counterfactual-form", HTMLFormElement).addEventListener("submit", (event) => this.useCounterfactual(event.submitter?.id === "counterfactual-remove" ? "" : settings.value));
+    get("counterfactual-form", HTMLFormElement).addEventListener("submit", (event) =>
+      this.useCounterfactual(event.submitter?.id === "counterfactual-remove" ? "" : settings.value),
+    );
     this.on("copy", () => this.copyCommand());
     this.on("link", () => void copyLink(this.edited));
     this.on("picture", () => void this.savePicture(false));

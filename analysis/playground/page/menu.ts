@@ -25,15 +25,14 @@ export class Menu {
   private readonly given: Given = { length: "", value: "", ways: [], group: [] };
 
   // `restorer` gives what ends the faults on these ways now; undefined: the page can end none.
-  constructor(private readonly dialog: HTMLDialogElement,
-              private readonly act: (entries: string[], isOfService: boolean) => void,
-              private readonly restorer: (scene: Scene, ways: Given["ways"]) => (() => void)
-                                                                                | undefined)
-  {
-      dialog.addEventListener("click", (event) => {
-          if (event.target === dialog)
-              dialog.close();
-      });
+  constructor(
+    private readonly dialog: HTMLDialogElement,
+    private readonly act: (entries: string[], isOfService: boolean) => void,
+    private readonly restorer: (scene: Scene, ways: Given["ways"]) => (() => void) | undefined,
+  ) {
+    dialog.addEventListener("click", (event) => {
+      if (event.target === dialog) dialog.close();
+    });
   }
 
   // `first` stands above the actions, and `more` below them.
@@ -66,9 +65,7 @@ export class Menu {
       if (entries.length === 0) return;
       this.length = length.value;
       this.dialog.close();
-      this.act(action.lasts === true ? entries.map((entry) => `for: ${this.length}, ${entry}`)
-                                     : entries,
-               this.isOfService);
+      this.act(action.lasts === true ? entries.map((entry) => `for: ${this.length}, ${entry}`) : entries, this.isOfService);
     });
     box.append(button, ...(own === undefined ? [] : [own.label]));
     return box;
@@ -105,35 +102,32 @@ export class Menu {
   }
 
   forLink(scene: Scene, from: number, to: number): void {
-      const [a, b] = [ scene.nameOf(from), scene.nameOf(to) ];
-      const ways: [ string, [ number, number ][] ][] = [
-          [ "in both directions", [ [ from, to ], [ to, from ] ] ],
-          [ `only from ${a} to ${b}`, [ [ from, to ] ] ],
-          [ `only from ${b} to ${a}`, [ [ to, from ] ] ]
-      ];
-      let names: Given["ways"] = []; // of the chosen ways, as the run has them
-      this.isOfService = Math.max(from, to) >= scene.told.members;
-      const label = element("label", "length", "Messages ");
-      const select = element("select");
-      for (const [words] of ways)
-          select.append(new Option(words));
-      const restore = button("Restore", () => {
-          this.dialog.close();
-          this.restorer(scene, names)?.();
-      }, "main");
-      restore.title = "The faults that act on these messages end now, also for other servers.";
-      const choose = (): void => {
-          const chosen = ways[select.selectedIndex]?.[1] ?? [];
-          names = chosen.map(
-              ([ sender, receiver ]) => [scene.nameOf(sender), scene.nameOf(receiver)]);
-          this.given.ways = chosen.map(
-              ([ sender, receiver ]) => [scene.selectorOf(sender), scene.selectorOf(receiver)]);
-          restore.hidden = this.restorer(scene, names) === undefined;
-      };
-      select.addEventListener("change", choose);
-      choose();
-      label.append(select);
-      this.fill(`Messages between ${a} and ${b}`, linkActions, [], [ label, restore ]);
+    const [a, b] = [scene.nameOf(from), scene.nameOf(to)];
+    const ways: [string, [number, number][]][] = [
+      ["in both directions", [[from, to], [to, from]]],
+      [`only from ${a} to ${b}`, [[from, to]]],
+      [`only from ${b} to ${a}`, [[to, from]]],
+    ];
+    let names: Given["ways"] = []; // of the chosen ways, as the run has them
+    this.isOfService = Math.max(from, to) >= scene.told.members;
+    const label = element("label", "length", "Messages ");
+    const select = element("select");
+    for (const [words] of ways) select.append(new Option(words));
+    const restore = button("Restore", () => {
+      this.dialog.close();
+      this.restorer(scene, names)?.();
+    }, "main");
+    restore.title = "The faults that act on these messages end now, also for other servers.";
+    const choose = (): void => {
+      const chosen = ways[select.selectedIndex]?.[1] ?? [];
+      names = chosen.map(([sender, receiver]) => [scene.nameOf(sender), scene.nameOf(receiver)]);
+      this.given.ways = chosen.map(([sender, receiver]) => [scene.selectorOf(sender), scene.selectorOf(receiver)]);
+      restore.hidden = this.restorer(scene, names) === undefined;
+    };
+    select.addEventListener("change", choose);
+    choose();
+    label.append(select);
+    this.fill(`Messages between ${a} and ${b}`, linkActions, [], [label, restore]);
   }
 
   forCluster(scene: Scene): void {

@@ -158,8 +158,7 @@ function table(title: string, heads: string[], rows: string[][]): HTMLElement {
   for (const [index, cells] of [heads, ...rows.slice(0, ROWS_MAX)].entries())
     made.insertRow().append(...cells.map((words) => element(index === 0 ? "th" : "td", "", words)));
   const left = rows.length - ROWS_MAX;
-  box.append(element("summary", "", title), made,
-             element("p", "", left > 0 ? `… and ${left} more` : ""));
+  box.append(element("summary", "", title), made, element("p", "", left > 0 ? `… and ${left} more` : ""));
   return box;
 }
 
@@ -187,15 +186,17 @@ export function showFigures(host: HTMLElement, scene: Scene): void {
   });
   const outages = run.outages.map((one) => [seconds(one.begin_ns), one.cause, seconds(one.end_ns - one.begin_ns)]);
   host.replaceChildren(
-      head, ...parts,
-      table("Each election, including the start and those without a winner",
-            [
-                "begin", "trigger", "outcome", "winner", ...term(scene.told.words.term),
-                "decided after"
-            ],
-            elections),
-      table("Each outage, including the start", [ "begin", "cause", "length" ], outages),
-      element("h3", "", "Metrics"), metrics);
+    head,
+    ...parts,
+    table(
+      "Each election, including the start and those without a winner",
+      ["begin", "trigger", "outcome", "winner", ...term(scene.told.words.term), "decided after"],
+      elections,
+    ),
+    table("Each outage, including the start", ["begin", "cause", "length"], outages),
+    element("h3", "", "Metrics"),
+    metrics,
+  );
 }
 
 // A space-time diagram around the present moment, or of the latest election.

@@ -42,20 +42,16 @@ export class Player {
     this.last = now;
     const moves = this.playing && !this.isHeld;
     if (moves) {
-        const wanted = this.speed === 0 ? this.automatic(scene) : this.speed;
-        this.present = Math.max(SLOWEST, wanted < this.present
-                                             ? wanted
-                                             : Math.min(wanted, this.present * (1 + 4 * passed)));
-        const end = Math.min(scene.end, this.part?.to ?? Infinity, this.rest ?? Infinity);
-        this.time = Math.min(end, this.advance(scene, passed * this.pace * 1e9));
-        if (this.time >= end)
-            this.playing = false;
+      const wanted = this.speed === 0 ? this.automatic(scene) : this.speed;
+      this.present = Math.max(SLOWEST, wanted < this.present ? wanted : Math.min(wanted, this.present * (1 + 4 * passed)));
+      const end = Math.min(scene.end, this.part?.to ?? Infinity, this.rest ?? Infinity);
+      this.time = Math.min(end, this.advance(scene, passed * this.pace * 1e9));
+      if (this.time >= end) this.playing = false;
     }
     if (this.part !== undefined && this.time >= this.part.to) this.part = undefined;
     if (this.rest !== undefined && this.time >= this.rest) this.rest = undefined;
     this.draw(this.time, this.pace);
-    if (moves && this.playing)
-        this.ask();
+    if (moves && this.playing) this.ask();
   }
 
   // The automatic speed jumps over no moment, because the next part may be slower.

@@ -3,22 +3,10 @@ import type { Answer, Span, Told } from "./engine";
 
 export const NOBODY = 0xffffffff;
 export enum Role { follower, preCandidate, candidate, leader }
-export enum Obstacle {
-    none,
-    noMajority,
-    noQuorum,
-    noStore,
-    unhealthy,
-    warmUp,
-    hang,
-    windDown,
-    partitioned
-} // see scene.h
+export enum Obstacle { none, noMajority, noQuorum, noStore, unhealthy, warmUp, hang, windDown, partitioned } // see scene.h
 
-const OBSTACLES = [
-    Obstacle.none, Obstacle.noMajority, Obstacle.noQuorum, Obstacle.noStore, Obstacle.unhealthy,
-    Obstacle.warmUp, Obstacle.hang, Obstacle.windDown, Obstacle.partitioned
-];
+const OBSTACLES = [Obstacle.none, Obstacle.noMajority, Obstacle.noQuorum, Obstacle.noStore, Obstacle.unhealthy,
+  Obstacle.warmUp, Obstacle.hang, Obstacle.windDown, Obstacle.partitioned];
 const STANDINGS = ["fixed", "voter", "learner", "spare", "removed"] as const; // see scene.h
 const ROLES = [Role.follower, Role.preCandidate, Role.candidate, Role.leader];
 
@@ -346,10 +334,9 @@ export class Scene {
   }
 
   // The node in a fault. `store` also suits an algorithm without a store, if the two are compared.
-  selectorOf(node: number): string
-  {
-      const {nodes, members} = this.told;
-      return node === members && nodes.length === members + 1 ? "store" : this.nameOf(node);
+  selectorOf(node: number): string {
+    const { nodes, members } = this.told;
+    return node === members && nodes.length === members + 1 ? "store" : this.nameOf(node);
   }
 
   get end(): number {

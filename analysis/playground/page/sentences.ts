@@ -52,8 +52,7 @@ export function hindrance(scene: Scene, node: number, time: number): string | un
   switch (state.obstacle) {
     case Obstacle.noMajority:
     case Obstacle.noQuorum: return "has no quorum";
-    case Obstacle.partitioned:
-        return "is partitioned from most servers";
+    case Obstacle.partitioned: return "is partitioned from most servers";
     case Obstacle.noStore: return `reaches no working ${words.service}`;
     case Obstacle.unhealthy: return "fails its health check";
     case Obstacle.warmUp:
@@ -68,18 +67,18 @@ export function hindrance(scene: Scene, node: number, time: number): string | un
 function otherLeaders(scene: Scene, time: number): string[] {
   const { nodes, words } = scene.told;
   const named = [scene.leaderAt(time), ...scene.splitAt(time)]; // by situation()
-  return nodes.flatMap(({ name }, node) => {
-    const work = workOf(scene.stateOf(node, time));
-    if (work !== undefined) return [`${name} ${work.remark}.`];
-    const why = hindrance(scene, node, time);
-    const { serves, running, paused, obstacle } = scene.stateOf(node, time);
-    const commitsAlone = [ Obstacle.noQuorum, Obstacle.partitioned ].includes(obstacle)
-                         && scene.splitAt(time).includes(node);
-    if (why !== undefined && !commitsAlone)
-        return [ `${name} still ${words.leads}, but ${why}.` ];
-    if (serves && (paused || !running)) return [`${name}'s process is ${running ? "frozen" : "down"}, but clients still go to its machine.`];
-    return serves && !named.includes(node) ? [`${name} ${words.leads} too.`] : [];
-  }).slice(0, NAMES_MAX);
+  return nodes
+    .flatMap(({ name }, node) => {
+      const work = workOf(scene.stateOf(node, time));
+      if (work !== undefined) return [`${name} ${work.remark}.`];
+      const why = hindrance(scene, node, time);
+      const { serves, running, paused, obstacle } = scene.stateOf(node, time);
+      const commitsAlone = [Obstacle.noQuorum, Obstacle.partitioned].includes(obstacle) && scene.splitAt(time).includes(node);
+      if (why !== undefined && !commitsAlone) return [`${name} still ${words.leads}, but ${why}.`];
+      if (serves && (paused || !running)) return [`${name}'s process is ${running ? "frozen" : "down"}, but clients still go to its machine.`];
+      return serves && !named.includes(node) ? [`${name} ${words.leads} too.`] : [];
+    })
+    .slice(0, NAMES_MAX);
 }
 
 function rivalWrites(scene: Scene, time: number): string[] {

@@ -35,10 +35,8 @@ function roleWords(scene: Scene, node: number, state: ServerState, time: number,
   if (state.standing === "learner") return "learner";
   if (node >= scene.told.members) return scene.told.words.service;
   const commits = scene.splitAt(time).includes(node);
-  if (hindrance(scene, node, time) !== undefined && !commits)
-      return "unusable";
-  if (state.role === Role.leader || commits)
-      return scene.told.words.leader;
+  if (hindrance(scene, node, time) !== undefined && !commits) return "unusable";
+  if (state.role === Role.leader || commits) return scene.told.words.leader;
   const vote = ballot?.votes.find((one) => one.voter === node && one.candidate !== node);
   if (state.role === Role.follower) return vote === undefined ? scene.told.words.follower : `votes for ${scene.told.nodes[vote.candidate]?.name ?? ""}`;
   const votes = scene.votesFor(node, state.term, time);

@@ -1,23 +1,21 @@
 // The settings that override the scenario's text, as those of `--set` do.
-import {button, element} from "./stage";
+import { button, element } from "./stage";
 
 type Changes = [string, string][];
 
 // Each setting, with a button that removes it.
-export function overrideList(changes: Changes,
-                             onChange: (changes: Changes) => void): (string|HTMLElement)[]
-{
-    return [
-        "These settings override the text:", ...changes.map((change) => {
-            const setting = change.join("=");
-            const remove
-                = button("Remove", () => onChange(changes.filter((other) => other !== change)));
-            remove.setAttribute("aria-label", `Remove ${setting}`);
-            const line = element("span");
-            line.append(element("code", "", setting), " ", remove);
-            return line;
-        })
-    ];
+export function overrideList(changes: Changes, onChange: (changes: Changes) => void): (string | HTMLElement)[] {
+  return [
+    "These settings override the text:",
+    ...changes.map((change) => {
+      const setting = change.join("=");
+      const remove = button("Remove", () => onChange(changes.filter((other) => other !== change)));
+      remove.setAttribute("aria-label", `Remove ${setting}`);
+      const line = element("span");
+      line.append(element("code", "", setting), " ", remove);
+      return line;
+    }),
+  ];
 }
 
 // A list that overrides one key.

@@ -1,49 +1,23 @@
 // Runs the engine beside the page, so that the page never freezes.
-import {unpack} from "./data";
-import {type Both, type Causes, Engine, type Question, type Schema} from "./engine";
+import { unpack } from "./data";
+import { type Both, type Causes, Engine, type Question, type Schema } from "./engine";
 
 export type Request =
   | { id: number; what: "start"; engine: string }
-|
-{
-    id: number;
-    what: "simulate";
-    question: Question
-}
-|
-{
-    id: number;
-    what: "explain";
-    shown: Question|undefined;
-    election: number;
-    inCounterfactual: boolean
-}
-|
-{
-    id: number;
-    what: "draw";
-    shown: Question|undefined;
-    from: number;
-    to: number;
-    inCounterfactual: boolean
-}
+  | { id: number; what: "simulate"; question: Question }
+  | { id: number; what: "explain"; shown: Question | undefined; election: number; inCounterfactual: boolean }
+  | { id: number; what: "draw"; shown: Question | undefined; from: number; to: number; inCounterfactual: boolean }
   | { id: number; what: "schema" };
-  // The first message says that the worker has got the request `start`.
-  export type Response = {
-      id: number;
-      result?: Both | Causes | Schema | string | undefined;
-      failure?: string
-  };
+// The first message says that the worker has got the request `start`.
+export type Response = { id: number; result?: Both | Causes | Schema | string | undefined; failure?: string };
 
-  let compiled: Promise<WebAssembly.Module>|undefined;
-  let running: Engine|undefined; // undefined at first, and after a failure
+let compiled: Promise<WebAssembly.Module> | undefined;
+let running: Engine | undefined; // undefined at first, and after a failure
 
-  function compile(packed: string): Promise<WebAssembly.Module>
-  {
-      const file = new globalThis.Response(unpack(packed, "gzip"),
-                                           {headers : {"Content-Type" : "application/wasm"}});
-      return WebAssembly.compileStreaming(file);
-  }
+function compile(packed: string): Promise<WebAssembly.Module> {
+  const file = new globalThis.Response(unpack(packed, "gzip"), { headers: { "Content-Type": "application/wasm" } });
+  return WebAssembly.compileStreaming(file);
+}
 
 async function answer(request: Request): Promise<Response["result"]> {
   if (request.what === "start") {
@@ -53,13 +27,12 @@ async function answer(request: Request): Promise<Response["result"]> {
   if (compiled === undefined) throw new Error("the engine has not started");
   const engine = (running ??= await Engine.start(await compiled));
   // The engine can be new, or hold a run that the page has discarded.
-  if ("shown" in request && request.shown !== undefined && !engine.holds(request.shown))
-      engine.simulate(request.shown);
+  if ("shown" in request && request.shown !== undefined && !engine.holds(request.shown)) engine.simulate(request.shown);
   switch (request.what) {
     case "start":
       return "";
     case "simulate":
-        return engine.simulate(request.question);
+      return engine.simulate(request.question);
     case "explain":
       return engine.explain(request.election, request.inCounterfactual);
     case "draw":
