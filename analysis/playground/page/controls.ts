@@ -6,6 +6,16 @@ export function get<T extends HTMLElement>(id: string, type: new () => T): T {
   return found;
 }
 
+export function onClick(id: string, act: () => void): void {
+  get(id, HTMLButtonElement).addEventListener("click", act);
+}
+
+// page.css shows the further controls while this button is expanded.
+export function connectMore(): void {
+  const more = get("more", HTMLButtonElement);
+  more.addEventListener("click", () => more.setAttribute("aria-expanded", String(more.getAttribute("aria-expanded") !== "true")));
+}
+
 // `onChoice` is called when another panel has opened.
 export function connectTabs(onChoice: () => void): void {
   const tabs = [...document.querySelectorAll<HTMLButtonElement>("[role=tab]")];

@@ -1,4 +1,7 @@
 // A counterfactual run: the dialogue that chooses its settings, and what they change.
+import { counterfactualIdeas } from "./actions";
+import { get, onClick } from "./controls";
+import { counterfactualError } from "./edit";
 import type { Election, Pair } from "./engine";
 import { seconds, type Why } from "./panels";
 import type { Scene } from "./scene";
@@ -7,7 +10,7 @@ import { element } from "./stage";
 const LISTED_MAX = 200;
 
 // Buttons for settings that are worth a try. A click adds the setting to the lines of the field, or removes it.
-export function ideaButtons(field: HTMLTextAreaElement, ideas: string[]): HTMLElement[] {
+function ideaButtons(field: HTMLTextAreaElement, ideas: string[]): HTMLElement[] {
   const lines = (): string[] => field.value.split("\n").map((line) => line.trim()).filter((line) => line !== "");
   return ideas.map((idea) => {
     const button = element("button", "idea", idea);
@@ -18,6 +21,31 @@ export function ideaButtons(field: HTMLTextAreaElement, ideas: string[]): HTMLEl
     });
     return button;
   });
+}
+
+// The settings are lines KEY=VALUE; "" stands for no counterfactual run.
+export class CounterfactualDialog {
+  private readonly field = get("counterfactual-changes", HTMLTextAreaElement);
+
+  constructor(onSubmit: (settings: string) => void) {
+    const { field } = this;
+    onClick("counterfactual-show", () => field.setCustomValidity(counterfactualError(field.value)));
+    field.addEventListener("input", () => field.setCustomValidity(""));
+    get("counterfactual-form", HTMLFormElement).addEventListener("submit", (event) =>
+      onSubmit(event.submitter?.id === "counterfactual-remove" ? "" : field.value.trim()));
+  }
+
+  open(settings: string, scene: Scene | undefined): void {
+    this.field.value = settings;
+    this.field.setCustomValidity("");
+    get("counterfactual-ideas", HTMLElement).replaceChildren(...ideaButtons(this.field, scene === undefined ? [] : counterfactualIdeas(scene)));
+    get("counterfactual-dialog", HTMLDialogElement).showModal();
+  }
+
+  // Of the button that opens the dialogue.
+  nameButton(settings: string): void {
+    get("counterfactual", HTMLButtonElement).textContent = settings === "" ? "Compare other settings…" : "Change the other settings…";
+  }
 }
 
 function words(scene: Scene, number: number): string {
