@@ -135,8 +135,8 @@ struct chart {
     /* The caution that a shorter timeout, which looks better, has too many false failovers. NULL if
      * none has, or once the plot shows the rates. */
     const char *hidden_rates;
-    const char
-        *objection; /* of the answer, to variants that the user's view could favour; or NULL */
+    /* The answer's objection to variants that the user's own view could favour; or NULL. */
+    const char *objection;
     const char *title_warning;      /* the title's words, if they must outlast it; or NULL */
     const char **cautions;          /* see chart_caution() */
     unsigned caution_count;

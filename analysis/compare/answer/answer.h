@@ -70,7 +70,7 @@ struct answer {
     const char *obstacle;    /* why the runs cannot be compared, as a clause; or NULL */
     const char *failover;    /* the median of the choice, such as "2.31 s"; or NULL */
 
-    const char *rate_detail; /* of `details`: the one that rules out `too_short`; or NULL */
+    const char *rate_detail; /* for a plot: why `too_short` is out, without a full stop; or NULL */
 
     /* The answer has these parts, in this order. All are plain texts with code in backquotes. */
     const char *sentence; /* "Choose …", "No choice: …" or "Best of those that pass: …" */
@@ -121,7 +121,7 @@ struct answer_title {
     const char *text;
     const char *objection;   /* only the problems, or who is out, without the choice; or NULL */
     bool is_warning;         /* the best variant is untested, or its timeout is too short */
-    const char *rate_detail; /* as in the answer, without the full stop */
+    const char *rate_detail; /* as in the answer */
 };
 
 /* The answer in the words of a plot. Needs several groups. False with *failure. */

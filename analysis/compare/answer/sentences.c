@@ -335,6 +335,12 @@ static const char *condition_of(const struct telling *t, uint32_t group)
     return name;
 }
 
+static const char *may_be_unsafe(const struct telling *t, const struct contest *c)
+{
+    return TEXT("%s may be unsafe: %s", telling_name(t, c->subject, false),
+                lack_words(t, c).reason);
+}
+
 /* Doubts about the first star that has some. */
 static const char *about_stars(const struct telling *t)
 {
@@ -345,8 +351,7 @@ static const char *about_stars(const struct telling *t)
         if (!t->standings[c->subject].has_star)
             continue;
         if (c->lack != LACK_NOTHING)
-            return TEXT("%s may be unsafe: %s. %s", name, lack_words(t, c).reason,
-                        lack_words(t, c).hint);
+            return TEXT("%s. %s", may_be_unsafe(t, c), lack_words(t, c).hint);
         if (t->all->all[c->subject].traits.splits_unavoidably)
             return TEXT("With %s, " TELLING_UNAVOIDABLE, name);
         if (!choice_is_safe_by_design(e))
@@ -461,6 +466,18 @@ static bool is_warning(const struct answer *v)
     return o->contest_count > 0;
 }
 
+/* About the first star of a grid whose safety the runs did not test; or NULL. */
+static const char *about_untested_star(const struct telling *t)
+{
+    const struct outcome *o = &t->verdict->outcome;
+    if (t->verdict->obstacle != NULL || o->condition_count < 2)
+        return NULL;
+    for (const struct contest *c = o->contests; c < o->contests + o->contest_count; c++)
+        if (c->lack != LACK_NOTHING && t->standings[c->subject].has_star)
+            return may_be_unsafe(t, c);
+    return NULL;
+}
+
 /* Adds those who are out for other reasons than their safety, unless `rate_detail` tells that. */
 static const char *objection_of(const struct telling *t, const char *out_by_design)
 {
@@ -495,15 +512,17 @@ struct answer_title sentences_title(struct arena *arena, const struct run_groups
     v.failover = NULL; /* the plot shows it */
     tell_outcome(t);
     struct answer_title title = {.text = without_stop(t, v.sentence)};
+    const char *doubt = about_untested_star(t);
+    if (doubt != NULL)
+        title.text = TEXT("%s;\n%s", title.text, doubt);
     /* No mark shows this, and such a variant often has the least downtime. */
     const char *out = v.obstacle == NULL ? telling_out_by_design(t) : NULL;
     if (out != NULL)
         title.text = TEXT("%s;\n%s", title.text, out);
-    title.is_warning = v.obstacle == NULL && is_warning(&v);
+    title.is_warning = doubt != NULL || (v.obstacle == NULL && is_warning(&v));
     if (v.obstacle == NULL)
         title.objection = title.is_warning ? title.text : objection_of(t, out);
-    if (v.rate_detail != NULL)
-        title.rate_detail = without_stop(t, v.rate_detail);
+    title.rate_detail = v.rate_detail;
     return title;
 }
 

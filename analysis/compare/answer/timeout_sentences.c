@@ -101,11 +101,12 @@ void tell_rate_of_choice(const struct telling *t, uint32_t choice)
                      is_own ? telling_label(t, shorter) : telling_name(t, shorter, true),
                      rate_words(rate_of(t, shorter), limit_of(t, choice)).text,
                      rate_cause_words(rate_of(t, shorter)).text);
-    const char *detail = TEXT("False failovers: %s. %s limit is %s.",
-                              rate_words(rate, limit_of(t, choice)).text, below, limit.text);
-    telling_add_detail(t, detail);
+    telling_add_detail(t, TEXT("False failovers: %s. %s limit is %s.",
+                               rate_words(rate, limit_of(t, choice)).text, below, limit.text));
     if (shorter != GROUP_NONE)
-        t->answer->rate_detail = detail;
+        t->answer->rate_detail
+            = TEXT("False failovers: %s has %s; the limit is %s", telling_name(t, shorter, true),
+                   rate_words(rate_of(t, shorter), limit_of(t, choice)).text, limit.text);
     if (t->entrants[choice].ruling == RATE_TOO_LITTLE_COVERED)
         telling_add_detail(t, TEXT("The limit is not proven: %s.",
                                    rate_lack_words(t->arena, rate, limit_of(t, choice))));

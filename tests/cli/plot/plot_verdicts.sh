@@ -100,3 +100,17 @@ inside plot.gp omits '"too many"'
 sweeps curves limits.yaml --vary network.loss=0%,1%,2%
 draws curves.db --metric false_failovers
 inside plot.gp omits '"too many"'
+
+# ---- A star keeps its doubt ----
+ends_with 0 sweep crash.yaml --vary algorithm=raft,bully --vary cluster.nodes=3,5 --set workload.acknowledged_by=resource \
+    --set failure_timeout=5s --runs 40 --db stars.db
+says 'Best of those that pass: bully' 'bully may be unsafe'
+for options in '' '--title Mine' '--metric downtime.total'; do
+    # shellcheck disable=SC2086 # several words
+    draws stars.db $options
+    inside plot.gp says 'Bully may be unsafe: it has no guard'
+done
+
+# ---- A warning about false failovers needs no title to say whose they are ----
+draws timeouts.db --metric downtime.total --kind heatmap
+inside plot.gp matches 'False failovers: [A-Z][a-z]+ with failure timeout 1 s has [0-9]+ a month'
