@@ -124,18 +124,29 @@ static void mark_choice(struct chart *chart, struct chart_panel *panel, const st
         write_name(chart, panel, s, p, chart_words(chart, "%s: %s", rank_of(s, p), p->step));
 }
 
-/* A winner has no point, so words at the lower end of the rates say where it lies. */
+static bool is_low_winner(const struct scatter *s, const struct scatter_point *p)
+{
+    return (p->is_chosen || p->is_tied) && p->low_rate != NULL && !has_place(s, p);
+}
+
+/* It has no point, so words at the lower end of the rates stand at its other value. Long ones would
+ * hide where that is, and leave the name to the legend. */
 static void name_low_winner(struct chart *chart, struct chart_panel *panel, const struct scatter *s,
                             const struct scatter_point *p)
 {
+    const char *name = s->joined ? p->step : p->name;
+    const bool fits = s->joined || strlen(name) <= NAME_BYTES;
+    const char *text = chart_words(chart, "%s: %s%s%s", rank_of(s, p), fits ? name : "",
+                                   fits ? ", " : "", p->low_rate);
+    if (s->y.axis.has_rates) {
+        chart_add_tag(chart, panel,
+                      (struct chart_tag){scale_value(&s->x, p->x.estimate), s->y.axis.from, text,
+                                         TAG_ABOVE, legend_style(chart, p->look)});
+        return;
+    }
     struct scatter_point edge = *p;
-    if (s->y.axis.has_rates)
-        edge.y.estimate = s->y.axis.from;
-    else
-        edge.x.estimate = s->x.axis.from;
-    write_name(chart, panel, s, &edge,
-               chart_words(chart, "%s: %s, %s", rank_of(s, p), s->joined ? p->step : p->name,
-                           p->low_rate));
+    edge.x.estimate = s->x.axis.from;
+    write_name(chart, panel, s, &edge, text);
 }
 
 static void write_limit(struct chart *chart, const struct scatter *s)
@@ -199,6 +210,8 @@ static void write_names(struct chart *chart, struct chart_panel *panel, const st
         if (s->joined && i + 1 < s->count && p[1].look == p->look)
             continue; /* a line has one entry */
         fprintf(chart->program, "look[%u] = %u\n", ++series, p->look + 1);
+        if (!s->joined && is_low_winner(s, p) && strlen(p->name) <= NAME_BYTES)
+            continue; /* see name_low_winner() */
         const unsigned longest = p->is_chosen ? 2 * NAME_BYTES : NAME_BYTES;
         const bool is_low = !s->joined && p->low_rate != NULL && !has_place(s, p);
         const char *name = is_low ? chart_words(chart, "%s: %s", p->name, p->low_rate) : p->name;
@@ -246,7 +259,7 @@ void scatter_write(struct chart *chart, const struct scatter *s)
     for (const struct scatter_point *p = s->points; p < s->points + s->count; p++)
         if (p->is_chosen && has_place(s, p))
             mark_choice(chart, panel, s, p);
-        else if ((p->is_chosen || p->is_tied) && p->low_rate != NULL && !has_place(s, p))
+        else if (is_low_winner(s, p))
             name_low_winner(chart, panel, s, p);
     if (s->rate_limit > 0)
         write_limit(chart, s);

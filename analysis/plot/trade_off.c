@@ -350,6 +350,8 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
         explain_steps(t, &axis, &s, chart);
     else
         name_undrawn(t, chart);
+    if (chart->legend_heading != NULL && chart->legend_count == 0)
+        chart->legend_heading = chart_words(chart, "Point labels: %s", chart->legend_heading);
     return true;
 }
 

@@ -469,8 +469,8 @@ static bool is_warning(const struct answer *v)
 /* About the first star of a grid whose safety the runs did not test; or NULL. */
 static const char *about_untested_star(const struct telling *t)
 {
-    const struct outcome *o = &t->verdict->outcome;
-    if (t->verdict->obstacle != NULL || o->condition_count < 2)
+    const struct outcome *o = &t->answer->outcome;
+    if (t->answer->obstacle != NULL || o->condition_count < 2)
         return NULL;
     for (const struct contest *c = o->contests; c < o->contests + o->contest_count; c++)
         if (c->lack != LACK_NOTHING && t->standings[c->subject].has_star)

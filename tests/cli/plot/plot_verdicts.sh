@@ -114,3 +114,29 @@ done
 # ---- A warning about false failovers needs no title to say whose they are ----
 draws timeouts.db --metric downtime.total --kind heatmap
 inside plot.gp matches 'False failovers: [A-Z][a-z]+ with failure timeout 1 s has [0-9]+ a month'
+
+# ---- A winner below the axis of the rates is named once, at its own value of x ----
+cat >rare.yaml <<'YAML'
+extends: gc.yaml
+variants: [{name: short, set: {failure_timeout: 1s}}, {name: long, set: {failure_timeout: 4s}}]
+YAML
+sweeps rare rare.yaml
+draws rare.db --kind trade-off
+inside plot.gp says '"choice: long, <1/year"'
+inside plot.gp omits '"long: <1/year"'
+begin_of_words() { # X_RANGE
+    draws rare.db --kind trade-off --x-range "$1" >/dev/null
+    sed -n 's/^set label "choice: long.*at screen 0\.\([0-9]*\),.*/\1/p' plot.gp
+}
+# Words that stood beside the value would jump to its other side near the end of the axis.
+places=$(for end in 7 8 9 10 11 12; do begin_of_words "0s..${end}s"; done)
+[ "$places" = "$(sort -r <<<"$places")" ] || fail "the words do not move with their value: $places"
+sed -i 's/name: long/name: "the proposal from the review of the last incident"/' rare.yaml
+sweeps named rare.yaml
+draws named.db --kind trade-off
+inside plot.gp says '"choice: <1/year"' 'last incident: <1/year"'
+
+# ---- Without a legend, its heading says what it is about ----
+sweeps labels crash.yaml --vary failure_timeout=1s,3s --vary cluster.nodes=3,5
+draws labels.db --kind trade-off
+inside plot.gp says '"1 s, 3 nodes"' '"Point labels: Failure timeout"'
