@@ -36,7 +36,7 @@ fix_is etcd.election-timeout=4000
 
 # No lease helps against an isolation that never ends.
 echo '{system: kubernetes, duration: 100s, cluster: {nodes: 2}, faults: [{at: 60s..70s, isolate: leader}],
-  workload: {interval: 1s, guard: fencing}, expect: [false_failovers == 0]}' >s.yaml
+  workload: {interval: 1s, guard: fencing}, expect: [elections == 0]}' >s.yaml
 ends_with 1 tune s.yaml --json
 is ruling no_cure
 holds "json_array_length(j, '\$.cures') = 0"

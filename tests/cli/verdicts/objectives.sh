@@ -36,8 +36,8 @@ judges failed 'availability > 50% and downtime.total < 10ms' 30 && is 'scenarios
 
 # A rate is a count in the simulated time. A count of 0 has an upper bound, too.
 judges failed 'elections < 1000/h' 30 && is 'scenarios[0].objectives[0].estimate' 1200
-judges too_few_runs 'false_failovers < 100/h' 40
-judges passed 'false_failovers < 2400/d' 50
+judges too_few_runs 'spurious_elections < 100/h' 40
+judges passed 'spurious_elections < 2400/d' 50
 judges passed 'elections_per_hour < 100 and downtime.total < 70ms' 50 --set 'faults=[]'
 # After 50 runs without an outage, 7 % of all runs may still be down for three timeouts, or 900 ms.
 judges too_few_runs 'downtime.total < 60ms' 50 --set 'faults=[]'
@@ -62,7 +62,7 @@ done
 ends_with 1 run s.yaml "${second[@]}" --quiet
 judges failed 'failover_time.mean < 1s' 30 --set 'faults=[{at: 1s, crash: leader}, {at: 1s, crash: n1}]'
 judges passed 'failover_time.mean < 300ms' 400 --set faults.0.at=2s..3s
-for objective in 'failover_time.p50 < 1s' 'uptime > 10%' 'availability > 10%' 'false_failovers < 1/s'; do
+for objective in 'failover_time.p50 < 1s' 'uptime > 10%' 'availability > 10%' 'spurious_elections < 1/s'; do
     judges failed "$objective" 3 --set network.loss=100%
 done
 judges not_tested 'failover_time.p50 < 1s' 3 --set 'faults=[]'

@@ -56,7 +56,7 @@ scenario 'duration: 1m' 'objectives: [downtime.total < 3s/1h]' 'faults: [{every:
 judges too_few_runs 40 && holds "j ->> '\$[0].variants[0].objectives[0].estimate' > 0"
 
 # ---- `settle` dilutes no rate, and inflates none ----
-scenario 'duration: 10s' 'settle: 10s' 'faults: [{at: 3s, for: 3s, pause: leader}]' 'objectives: [false_failovers < 300/h]'
+scenario 'duration: 10s' 'settle: 10s' 'faults: [{at: 3s, for: 3s, pause: leader}]' 'objectives: [elections < 300/h]'
 judges failed 40 && is '[0].variants[0].objectives[0].estimate' 360
 scenario 'duration: 10s' 'settle: 10s' 'network: {latency: "lognormal(20ms, 1.5)"}' 'objectives: [elections < 1800/h]'
 judges passed 60

@@ -129,7 +129,7 @@ for asked in tune review; do
     ends_with 0,1 $asked raft-storm-and-crashes.yaml
     matches '^(Option)? +use --set cluster.nodes=5' '^Fix .*--set raft.election_timeout='
 done
-ends_with 1 tune raft-two-faults.yaml --set 'faults=[]' --set duration=2s --set 'objectives=[false_failovers < 1/d]' --json
+ends_with 1 tune raft-two-faults.yaml --set 'faults=[]' --set duration=2s --set 'objectives=[elections < 1/d]' --json
 is ruling cannot_tell
 omits Keep
 
