@@ -23,7 +23,7 @@ says leader_overlap_time spurious_elections failover_time.p99
 ends_with 0 run pause.yaml --set 'expect=[leader_changes == 1, spurious_elections == 0]'
 ends_with 0 sweep pause.yaml --seeds 1..3 --vary raft.election_timeout=150ms..300ms,1500ms..1600ms --db pause.db
 for pair in leader_moves:leader_changes needless_elections:spurious_elections split_brain_events:leader_overlaps \
-    split_brain_time:leader_overlap_time; do
+    split_brain_time:leader_overlap_time hiccup_elections:false_failovers elections_without_crash:false_failovers; do
     old=${pair%:*} name=${pair#*:}
     refuses "\`$name\`" check pause.yaml --set "expect=[$old >= 0]"
     refuses "\`$name\`" check pause.yaml --set "objectives=[$old < 1]"
