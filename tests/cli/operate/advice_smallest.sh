@@ -40,6 +40,9 @@ echo '{system: kubernetes, duration: 100s, cluster: {nodes: 2}, faults: [{at: 60
 ends_with 1 tune s.yaml --json
 is ruling no_cure
 holds "json_array_length(j, '\$.cures') = 0"
+
+is_large_sample || exit 0
+
 # Nor does it help beside harmless faults that recur, or if the isolation itself may recur.
 isolation='{at: 60s..70s, isolate: leader}'
 for faults in "$isolation, {every: 20s..30s, for: 10ms, pause: follower}" "$isolation, {every: 1h, for: 10ms, pause: follower}" \

@@ -29,6 +29,8 @@ ask review "$work/a.yaml"
 blames 'the network loses 40'
 holds "j ->> '\$.verdicts[0].headline' LIKE '%n3%'"
 
+is_large_sample || exit 0
+
 # Of two problems, that of the scenario comes first, and each has its own answer.
 ask review keepalived-firewall.yaml
 is 'findings[0].harm' two_writers

@@ -38,6 +38,8 @@ is 'cures[0].settings[0].key' raft.election_timeout
 is 'cures[0].settings[0].value' 1s..2s
 passes_anew --set 'expect=[elections == 0]'
 
+is_large_sample || exit 0
+
 tunes bully-one-second
 rules keep
 

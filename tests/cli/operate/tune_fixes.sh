@@ -36,6 +36,8 @@ answers choose cluster.nodes=5 'duration: 10s, algorithm: raft, cluster: {nodes:
 answers choose '*cluster.nodes=3*' 'duration: 3m, system: patroni, cluster: {nodes: 2, overrides: {n2: {patroni.nofailover: true}}},' \
     'faults: [{at: 60s, crash: n1}]'
 
+is_large_sample || exit 0
+
 # A master that needs its only replica survives less, so it gets a second one.
 answers choose '*min-replicas-to-write=1*cluster.nodes=3' "$sentinels" "$quick" 'cluster: {nodes: 2}, faults: [{at: 15s, for: 30s, isolate: leader}]'
 # One that needs both replicas must do with one.

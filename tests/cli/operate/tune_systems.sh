@@ -19,6 +19,8 @@ holds "j ->> 'ruling' = 'no_cure' AND j ->> 'found'"
 known one-redis-full
 holds "j -> 'cures' LIKE '%cluster.nodes%' AND j -> 'cures' LIKE '%redis_sentinel.sentinels%'"
 
+is_large_sample || exit 0
+
 # Longer timeouts outlast the stalls of 3 s. Clients still wait, and the answer says so.
 known etcd-slow-disk --set duration=5m
 holds "$(chosen etcd.election-timeout) BETWEEN 4000 AND 6000 AND j -> '\$.cures[0].remains' LIKE '%outage%'"

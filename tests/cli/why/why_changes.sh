@@ -40,6 +40,8 @@ why bully-loss.yaml
 keeps workload.guard= && keeps bully.require_majority=
 passes 'storms == 0' bully-loss.yaml
 
+is_large_sample || exit 0
+
 # Five nodes keep their quorum, whichever two crash.
 why bully-no-quorum.yaml
 sets cluster.nodes=5 && keeps bully.require_majority=

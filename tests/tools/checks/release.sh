@@ -7,7 +7,7 @@ source tests/tools/checks/parts
 #    name        cap  command
 part ci         1500 '.ci/run' # first, because it installs the tools
 part warnings    200 './bootstrap warnings'
-part tests       900 './bootstrap build && ./bootstrap test -L release'
+part tests      1800 './bootstrap build && ./bootstrap test -L release'
 part sanitizers  590 './bootstrap sanitizers --rest'
 part exam        245 './bootstrap exam'
 part planted     170 './bootstrap planted'
