@@ -194,6 +194,41 @@ const struct topic rule_topics[] = {
      "without its store must stop.\n\n"
      "Up to 200 new seeds, from 1001 on, verify the winner; long scenarios get fewer.\n",
      NULL},
+    {"tune_trials", "what `tune` tries, and what its answer guarantees",
+     "Besides your scenario and the estimate, each candidate runs these trials:\n\n"
+     "  - Faults, latency, loss and clock errors 1.5 times as large. A fault without a size,\n"
+     "    such as a permanent crash, has no such trial.\n"
+     "  - A longer run, which lasts ten of the candidate's timeouts, or goes on for three\n"
+     "    timeouts after the start of a fault that the end would cut off.\n"
+     "  - A leader crash during your longest network or disk fault, if that fault lasts at\n"
+     "    least 10 s.\n"
+     "  - The standard failures, which last several of the candidate's timeouts.\n"
+     "  - A leader with a slow disk, except in `why`; and stalls of the leader, for --ride-out.\n\n"
+     "If a goal concerns writes and the scenario has no `workload`, `tune` adds ten writes per "
+     "timeout, unless another goal counts messages. If the network loses datagrams, it keeps the "
+     "heartbeat interval when it raises `failure_timeout`.\n\n"
+     "Without a goal, timeouts stay within the range that vendors ship or recommend, or else "
+     "between half and seven times the default; slow links allow ten round trips. To fix the rate, "
+     "the search goes up to nine times the end of that range, and for a goal on outages down to a "
+     "ninth of its start. If nothing else ends a storm, it tries three times the present timeout "
+     "or the usual maximum, whichever is longer. If the scenario has stalls, `survive` shortens no "
+     "timeout.\n\n"
+     "A `Fix` meets your goals, except one that demands a problem, such as `storms > 0`. It "
+     "removes at least two thirds of the problem, and all split brain in your scenario. With "
+     "keepalived and Sentinel, split brain that only recurring stalls or loss cause is a `Risk` of "
+     "the timeout that meets the limit; any other split brain leaves `No fix`. Beside the fix of a "
+     "storm or a worse problem, the rate can stay too high.\n\n"
+     "`Cost` omits a rise below 10 %, and more downtime that is shorter than a failover. With your "
+     "own `leader_change_cost`, more downtime is accepted as long as `lost_time` does not rise. "
+     "For --prefer, a change must improve the metric by a factor of 1.25, and add no problem.\n\n"
+     "A failing candidate is dropped early, so it can have few runs. The budget is smaller with "
+     "--program, and for more than 32 processes. The estimates may take three times the budget, in "
+     "addition to it. The `runs` of your file have no budget.\n\n"
+     "`run` cannot test the goals that you give as options, nor a limit on the failover in a file "
+     "without faults. So the trials judge these, and `Unsure` then gives status 1. A file with "
+     "goals also gives status 1 if it does not reproduce your logs, or only assumes your "
+     "settings.\n",
+     NULL},
     {"measurements", "how `import` reads tables of round trips, and histograms",
      "In --stalls and --metrics, MEMBER is a member's name, its host, or `n1`, `n2` and so on. "
      "Without it, Conclave looks for a member in the file's name and in the label `instance`, and "
@@ -305,6 +340,24 @@ const struct topic rule_topics[] = {
      "The status is 2 if a variant of the old runs is missing; a suite only names that variant. "
      "It is also 2 if a database is older than a --metric. Against a database of an earlier "
      "release, a corrected metric is not compared, and a corrected model shows as a change.\n",
+     NULL},
+    {"suite_rules", "how `compare --against` treats renamed tests and changed faults",
+     "A comparison takes at least 256 seeds and all of the test's `runs`, and adds more as `--runs "
+     "auto` does. Two files are always compared, each with its own faults. In a suite, it depends "
+     "on the change:\n\n"
+     "  - A test is compared if its settings, `hiccups` or network change, or if its runs have\n"
+     "    over 10 % fewer faults.\n"
+     "  - If its faults or `duration` change, too, both versions get the new faults. If these\n"
+     "    name a new node, read new data or use `draw`, each version keeps its own.\n"
+     "  - If only its faults, their data files or `duration` change, it is only run.\n"
+     "  - A renamed or moved test is found by its file's name, by equal faults, or by git's\n"
+     "    detection of renames, unless its algorithm or system differs. A file from outside the\n"
+     "    suite needs the same name or settings. A test that is not found is new.\n"
+     "  - A renamed variant is compared with the removed one that shares most of its `set`.\n\n"
+     "A suite gives status 2 if such a variant is ambiguous, if --against names both a folder and "
+     "a revision, or if a folder has no old version of any test. The status is also 2 if git "
+     "ignores a test, or an old test needs a file that the revision lacks: commit that file, or "
+     "fetch the history of its submodule. The commit that adds the file passes.\n",
      NULL},
     {"repetition", "when the scenario of a stored run still counts",
      "Stored rows are facts, and a stored scenario counts only if repeating it gives these rows. "
