@@ -41,7 +41,9 @@ storage "raft" {{
 """)
 
     def start(self, server: str) -> None:
-        self.launch(server, ["vault", "server", "-config", self.path(server + ".hcl")])
+        """Vault logs the names of its environment variables, so it gets none of this machine's own."""
+        self.launch(server, ["vault", "server", "-config", self.path(server + ".hcl")],
+                    env={"HOME": self.folder, "LANG": "C.UTF-8", "PATH": os.environ["PATH"]})
 
     def call(self, server: str, method: str, path: str, body: object = None) -> Any:
         return ask(self.ports[server], method, "/v1/" + path, body, self.token, timeout=30) or {}
