@@ -17,7 +17,7 @@ install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)
 # The manual keeps its folders, so that its links lead to the other pages, their pictures and the scenarios.
 file(GLOB pages CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} README.md CONTRIBUTING.md
   algorithms/README.md analysis/README.md analysis/manual/* analysis/playground/README.md analysis/program/native/README.md
-  cmake/README.md scenarios/README.md scenarios/*/README.md sim/README.md tests/README.md
+  cmake/README.md scenarios/README.md scenarios/*/README.md sim/README.md tests/README.md tests/data/logs/README.md
   results/*.md results/*.png results/*.svg results/*/*.md results/*/*.svg)
 foreach(page ${pages})
   get_filename_component(folder ${page} DIRECTORY)
