@@ -127,7 +127,8 @@ static void print_manual_path(void)
     struct arena arena = {0};
     char *folder = program_folder(), *path = NULL;
     for (size_t i = 0; folder != NULL && path == NULL && i < sizeof roots / sizeof *roots; i++)
-        path = realpath(arena_format(&arena, "%s/%s/analysis/manual/README.md", folder, roots[i]), NULL);
+        path = realpath(arena_format(&arena, "%s/%s/analysis/manual/README.md", folder, roots[i]),
+                        NULL);
     if (path != NULL)
         fprintf(text_out(), "Manual:             %s\n", path);
     free(path);

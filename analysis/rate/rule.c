@@ -135,8 +135,10 @@ enum rate_ruling rate_ruling(const struct rate *rate, struct rate_limit limit)
     if (limit.is_objective ? rate_is_clearly_too_high(rate, limit)
                            : rate->per_day.value >= limit.per_day)
         return RATE_TOO_HIGH;
-    const bool is_covered = limit.is_objective ? rate_is_proven(rate, limit)
-                                               : rate->days > 0 && covers_recordings(rate);
+    const bool is_blind = rate->has_unbiased_delay && !rate_has_hits(rate);
+    const bool is_covered = limit.is_objective
+                                ? rate_is_proven(rate, limit)
+                                : rate->days > 0 && covers_recordings(rate) && !is_blind;
     return is_covered ? RATE_PASSES : RATE_TOO_LITTLE_COVERED;
 }
 

@@ -58,7 +58,9 @@ enum rate_doubt rate_doubt_of(const struct rate *rate, struct rate_limit limit);
 enum rate_ruling {
     RATE_UNKNOWN, /* there is no estimate */
     RATE_TOO_HIGH,
-    RATE_TOO_LITTLE_COVERED, /* no leader, or a part of a recording; or an objective is undecided */
+    /* No leader, a part of a recording, or none found among delays that the estimate can miss; or
+     * an objective is undecided. */
+    RATE_TOO_LITTLE_COVERED,
     RATE_PASSES
 };
 /* For a rate that is enough for RATE_DECIDE. */

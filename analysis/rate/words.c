@@ -173,7 +173,9 @@ const char *rate_lack_words(struct arena *arena, const struct rate *rate, struct
     case DOUBT_CUT_STALLS:
         return "some stalls last over 100 timeouts, and the estimate cuts them short";
     case DOUBT_UNBIASED_DELAY:
-        return "the estimate cannot sample the rare long delays of a busy node";
+        return "the estimate can miss the long delays of a busy node, or of a latency that varies "
+               "by "
+               "over half a timeout";
     }
     sim_unreachable();
 }

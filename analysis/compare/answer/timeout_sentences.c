@@ -155,10 +155,14 @@ struct refusal refuse_uncovered(const struct telling *t, uint32_t group)
             "the rate of false failovers decides the timeout, and these runs allow no estimate of "
             "it",
             "It needs all shards of a sweep without `draw`, `steps` or --program."};
-    return (struct refusal){
-        TEXT("for %s at %s, %s", telling_name(t, group, false), telling_timeout(t, group),
-             rate_lack_words(t->arena, rate, limit_of(t, group))),
-        rate->days > 0
-            ? "With a shorter recording or fewer messages, its budget of events suffices."
-            : telling_ask_why(t, group)};
+    const char *remedy
+        = "With a shorter recording or fewer messages, its budget of events suffices.";
+    if (rate->days <= 0)
+        remedy = telling_ask_why(t, group);
+    else if (rate->has_unbiased_delay)
+        remedy = "Sweep only longer timeouts, or count the false failovers of long runs.";
+    return (struct refusal){TEXT("for %s at %s, %s", telling_name(t, group, false),
+                                 telling_timeout(t, group),
+                                 rate_lack_words(t->arena, rate, limit_of(t, group))),
+                            remedy};
 }

@@ -110,6 +110,19 @@ estimate "$pre_vote, failure_timeout: 5s, faults: [{every: 1h, for: 1m, busy: le
 verdict not_tested
 estimate "$pre_vote, failure_timeout: 5s, faults: [{every: 1h, for: 1m, busy: leader, delay: 1ms..10ms}]"
 verdict passed
+# Plain runs have about 15 a month here, each as an episode ends and three followers lack heartbeats. No bias finds these.
+jitter='algorithm: raft, raft: {pre_vote: true}, cluster: {nodes: 5}, network: {latency: 4ms..9ms},
+    faults: [{every: 30s, for: 8s, latency: 90ms..260ms}]'
+estimate "$jitter"
+verdict not_tested
+estimate "$jitter" --set 'objectives=[]' --set runs=20 --vary failure_timeout=150ms,600ms
+is no_choice too_little_covered
+estimate "$jitter, failure_timeout: 600ms"
+verdict passed
+estimate "$jitter" --set faults.0.latency=5ms..60ms
+verdict passed
+estimate "$pre_vote, failure_timeout: 1s, network: {latency: 'lognormal(80ms, 0.3)'}"
+verdict passed
 
 # ---- Scenarios share an estimate only if their everyday conditions are equal ----
 mkdir suite
