@@ -137,10 +137,12 @@ static bool measure_present_rate(struct advice_search *search, struct failure *f
     if (present_is_too_busy(search, TRIAL_WRITTEN) || gets_replaced
         || rule_never_works(search, search->present))
         return true;
-    const bool looks = (search->request.only_looks_at_rate || rule_storm_comes_first(search))
-                       && !search->bench.limit.is_objective;
-    if (!search_fill(search, search->present, TRIAL_RATE, looks ? DEPTH_SCREEN : DEPTH_SAMPLE,
-                     failure))
+    enum depth depth = DEPTH_SAMPLE;
+    if (rule_storm_comes_first(search))
+        depth = DEPTH_GLANCE; /* episodes with storms are costly, and the first ones decide */
+    else if (search->request.only_looks_at_rate && !search->bench.limit.is_objective)
+        depth = DEPTH_SCREEN;
+    if (!search_fill(search, search->present, TRIAL_RATE, depth, failure))
         return false;
     search->bench.present_per_day
         = rule_count(search, search->present, TRIAL_RATE, SYMPTOM_FALSE_FAILOVERS).amount;
