@@ -8,6 +8,7 @@
 #include "analysis/checks/objective_runs.h"
 #include "analysis/problems/untested.h"
 #include "analysis/rate/words.h"
+#include "scenarios/language/expression/renamed_metrics.h"
 #include "scenarios/language/warnings/unmeasured.h"
 #include "sim/observe/metric_traits.h"
 
@@ -252,7 +253,8 @@ static struct objective_verdict judge_bound(struct arena *arena, const struct ob
         return v;
     }
     if (bound->is_removed) {
-        v.obstacle = "this version no longer measures its metric";
+        v.is_removed = true;
+        v.obstacle = REMOVED_METRIC_WORDS;
         return v;
     }
     v.never_wrote = objective_runs_never_wrote(runs, bound->metric);

@@ -41,6 +41,7 @@ struct objective_verdict {
     double uptime;        /* if that metric meets the limit that `availability` misses; else 0 */
     bool has_worst;       /* a run has a value */
     uint64_t worst_seed;
+    bool is_removed;      /* as in struct objective_bound */
     const char *obstacle; /* why it is not tested, although there may be a value; or NULL */
     bool is_of_estimate;  /* that of the rate of false failovers, and not of these runs */
     const char *repeat;   /* the command that shows one of them; or NULL */

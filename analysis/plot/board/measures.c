@@ -29,7 +29,8 @@ static const struct objective_verdict *objective_of(const struct points *p)
 {
     for (uint32_t group = 0; p->objectives != NULL && group < p->runs->groups->count; group++)
         for (size_t i = 0; i < p->objectives[group].count; i++)
-            if (p->objectives[group].all[i].metric == p->table.metric)
+            if (p->objectives[group].all[i].metric == p->table.metric
+                && !p->objectives[group].all[i].is_removed)
                 return &p->objectives[group].all[i];
     return NULL;
 }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "scenarios/language/expression/reading.h"
+#include "scenarios/language/expression/renamed_metrics.h"
 #include "scenarios/language/expression/tree.h"
 #include "sim/assert.h"
 #include "sim/observe/metric_traits.h"
@@ -296,12 +297,22 @@ bool expression_has_unit(const struct expression *expression, enum metric_unit u
     return unit_in(expression->root, unit);
 }
 
+static bool has_removed(const struct term *t)
+{
+    return t != NULL && (t->is_removed || has_removed(t->left) || has_removed(t->right));
+}
+
+bool expression_has_removed_metric(const struct expression *expression)
+{
+    return has_removed(expression->root);
+}
+
 bool expression_value(const struct expression *expression, const struct metric_value *metrics,
                       double *value)
 {
     const struct term *left = outermost_left(expression);
     struct interval a = measure(left, metrics);
-    bool measured = a.defined && undefined_in(left, metrics) == NULL;
+    bool measured = a.defined && undefined_in(left, metrics) == NULL && !has_removed(left);
     if (measured)
         *value = a.lo;
     return measured;

@@ -160,3 +160,13 @@ is 'expectations[0].text' 'leader_changes == 1' && is 'expectations[3].text' 'ef
 refuses leader_changes run spellings.db 1 --set 'expect=[leader_moves == 1]'
 ends_with 0 compare "$samples/0.14.0/objectives.db" --json
 holds "(SELECT group_concat(value ->> 'verdict') FROM json_each(j, '\$[0].variants[0].objectives')) = 'passed,passed'"
+
+# ---- Goals on removed metrics keep their stored outcome, and are undecided if they are judged again ----
+
+cat "$samples/0.16.0/removed.db" >removed.db
+ends_with 0 replay removed.db 1
+ends_with 1 compare removed.db --json
+holds "(SELECT group_concat(value ->> 'verdict') FROM json_each(j, '\$[0].variants[0].objectives')) = 'not_tested,passed'"
+ends_with 1 run removed.db 1 --set 'objectives=[]' --json
+holds "(SELECT group_concat(ifnull(value ->> 'value', 'none')) FROM json_each(j, '\$.expectations')) = 'none,none,1'"
+ends_with 0 run removed.db 1 --set 'objectives=[]' --set 'expect=[elections == 1]'
