@@ -19,8 +19,8 @@ about: |
   leader exists for less than 90 % of the time. A fault that comes before the first election
   has no target: MongoDB has its first leader after 10 s. `compare-all` gives every algorithm
   enough time.
-duration: 30s
-settle: 5s
+duration: 27s
+settle: 8s
 seed: 42
 
 cluster:

@@ -13,6 +13,11 @@ for command in 'run quickstart' 'run latency-storm' 'run quickstart --runs 3' 'r
     [[ $(cat out) == "$(cat screen)"?* ]] || fail '--all does not append to the screen'
 done
 
+# ---- The first command of a user checks everything ----
+for runs in 1 100; do
+    ends_with 0 run quickstart --runs $runs && omits SKIP
+done
+
 # ---- Folded events keep the fault, the incident and its end. Next has the name, wherever the file is ----
 CONCLAVE_SCENARIOS=$root/scenarios ends_with 0 run latency-storm
 matches '…  ' ' 60.000 s  all messages take' ' s  election storm' ' 12[0-9.]+ s  n. leads' '^  downtime.max +59' '^Next: conclave why latency-storm --seed 1$'

@@ -19,7 +19,7 @@ marks split_brain split.yaml
 is metrics.split_brain 1 && is 'summary[0].missing_expectation' 'split_brain == 0'
 marks downtime "${calm[@]}" --set 'faults=[{at: 2s, for: 10s, crash: majority}]'
 marks downtime "${calm[@]}" --set 'faults=[{at: 2s, for: 10s, disk_stall: all}]'
-marks downtime "${calm[@]}" --set 'faults=[{at: 0s, crash: majority}]' && says 'the start took 30.3 s'
+marks downtime "${calm[@]}" --set 'faults=[{at: 0s, crash: majority}]' && says 'the start took 27.1 s'
 marks leader_changes "${calm[@]}" --set 'faults=[]' --set raft.pre_vote=true --set 'hiccups=[{pause: leader, every: 9s, for: 1s}]'
 marks '' "${calm[@]}" --set 'faults=[{at: 9s, for: 1s, pause: leader}]'
 ends_with 1 run quorum-count --variant 'count 2' --set 'expect=[]' && matches '^FAIL  invariants +[0-9]+ violations, the first at'
