@@ -530,8 +530,7 @@ void advice_add_caveats(struct advice_lines *lines, struct advice_search *search
     if (search->fidelity == FIDELITY_OTHER_COUNTS)
         advice_add_line(lines, LABELLED_NOTE, fidelity_words(search));
     if (waits_out_faults(search))
-        advice_add_line(lines, LABELLED_REMEDY,
-                        "remove the cause if you can; this change only waits out the faults");
+        advice_add_line(lines, LABELLED_REMEDY, "remove the cause instead, if you can");
     advice_add_line(lines, LABELLED_REMEDY, prompt_stop_words(search));
     advice_add_line(lines, LABELLED_UNTRIED, avoided_fault(search));
     advice_add_line(lines, LABELLED_UNTRIED, untried_words(search));

@@ -194,7 +194,7 @@ const char *crash_outage_label(struct advice_search *search)
 const char *downtime_label(const struct advice_search *search)
 {
     const bool has_writes = candidate_result(search->present, TRIAL_WRITTEN)->problems.of_writes;
-    return has_writes ? LABEL_DOWNTIME " or " LABEL_WRITE_OUTAGE : LABEL_DOWNTIME;
+    return has_writes ? "time without service" : LABEL_DOWNTIME;
 }
 
 /* The median of all failovers can then be fast; see result_count_slow(). */

@@ -20,7 +20,7 @@ matches '^Risk .*[0-9] in [0-9.]+ min instead of [0-9.]+ in [0-9.]+ s'
 echo '{system: redis_lock, redis_lock: {timeout: 30, renew_interval: 10s, steps_down: never}, cluster: {nodes: 2},
   duration: 4m, workload: {interval: 1s}, faults: [{at: 60s..70s, for: 47s, kill: store}], expect: [split_brain == 0]}' >s.yaml
 ends_with 0 why s.yaml
-matches '^Cost +the mean downtime or write outage of a run rises'
+matches '^Cost +the mean time without service of a run rises'
 omits Risk
 ends_with 0 why s.yaml --json && is 'changes[0].verdict' fix && is 'cures[0].remains' '["outage","leader_changes"]'
 

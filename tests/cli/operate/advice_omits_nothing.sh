@@ -21,7 +21,7 @@ holds "j ->> 'notes' LIKE '%check_interval above 15s%'"
 sed -i 's/, wait_for_leader: false//' s.yaml
 ends_with 0 tune s.yaml --ride-out 45s --json
 is set '["health_check.check_interval=30s"]'
-holds "j ->> '\$.cures[0].cost' LIKE '%downtime or write outage of a run rises%'"
+holds "j ->> '\$.cures[0].cost' LIKE '%time without service of a run rises%'"
 
 # The standard failures write less often, but a pause must meet a write as often as in the scenario.
 echo '{system: consul_lock, consul_lock: {steps_down: at_deadline, renew_deadline: 27s}, duration: 20s,

@@ -12,6 +12,7 @@ holds "j ->> '\$.cures[0].settings' ->> '\$[0].value' = '5s'"
 holds "j ->> '\$.candidates[2].settings[0].value' = '4s' AND j -> '\$.candidates[2]' ->> $rate > 1.0 / 30"
 example=$(json 'candidates[0].false_failovers_per_day.repeat')
 eval "ends_with 0 ${example#conclave } --json"
+ends_with 0 tune a.yaml && says 'each about every' # the members do not pause together
 
 # An objective replaces the limit, and the estimate tests it.
 again --set 'objectives=[false_failovers < 4/day]'
