@@ -86,7 +86,8 @@ static struct limit limit_of(const struct bounds *b, enum run_cost cost, double 
      * timeout would let it hide a safety problem, by outlasting the faults. */
     const bool has_minimum = !(b->is_for_safety && cost == COST_FAILOVER);
     if (has_minimum && measured.time < LONG_TIME)
-        return (struct limit){LONG_TIME, {"the default; the fix needs far less"}};
+        return (struct limit){LONG_TIME, phrase_format("the worst run with the fix had %s",
+                                                       phrase_seconds(worst).text)};
     return measured;
 }
 

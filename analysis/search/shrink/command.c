@@ -130,7 +130,7 @@ static const char *copy_remark(struct shrink_job *j)
     if (!j->request->as_test)
         return "";
     if (j->is_extension)
-        return "This test follows the settings of the original scenario, but not its faults.\n";
+        return "This test reads its settings from the original scenario, and has its own faults.\n";
     const char *begin = "This test is a copy, so edits of the original scenario do not change it.";
     if (j->obstacle != NULL)
         return arena_format(&j->arena, "%s It cannot extend that scenario: %s.\n", begin,

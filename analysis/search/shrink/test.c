@@ -352,10 +352,8 @@ static void tell_weaknesses(struct shrink_test *t, bool has_run)
         fprintf(out, "The test is weak: only %s had the problem.\n",
                 phrase_counted(matches, "run").text);
     if (has_runs)
-        fprintf(out,
-                "A change that leaves the problem in up to %.2g %% of the runs can pass; "
-                "raise `runs` in the file to lower this bound.\n",
-                100 * share_ruled_out(t->sums.runs));
+        fprintf(out, "%s can miss a problem that affects up to %.2g %% of the seeds.\n",
+                phrase_counted(t->sums.runs, "run").text, 100 * share_ruled_out(t->sums.runs));
     else
         fputs("A change can pass by chance; add `runs` to the file to test more seeds.\n", out);
     if (t->adds_settle)
