@@ -40,7 +40,7 @@ void contributors_print_names(FILE *out, const struct scenario *scenario,
         put_names(out, &found->all[i].contributors);
     }
     if (found->count == 0)
-        fprintf(out, "not a fault, and no setting was confirmed%s",
+        fprintf(out, "unknown, but not a fault%s",
                 plugin_origin_of(scenario) != NULL ? "; it may be the code under test" : "");
     fputc('.', out);
 }

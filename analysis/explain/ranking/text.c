@@ -234,7 +234,7 @@ static void put_cause_without_fault(const struct writer *t, const struct attribu
 /* `a` is the attribution of all these measures. */
 static void put_cause(const struct writer *t, const struct attribution *a, unsigned measures)
 {
-    const char *without = " Without it, ";
+    const char *without = " Without that fault, ";
     switch (a->kind) {
     case ATTRIBUTION_NONE:
         sim_unreachable();
@@ -242,9 +242,7 @@ static void put_cause(const struct writer *t, const struct attribution *a, unsig
         fputs("unknown, because the counterfactual runs reached their limit.\n", t->out);
         return;
     case ATTRIBUTION_CHANCE:
-        fputs("the network's random message loss. The effect of the faults is not statistically "
-              "significant.\n",
-              t->out);
+        fputs("the network's random message loss.\n", t->out);
         return;
     case ATTRIBUTION_NO_FAULT:
     case ATTRIBUTION_EARLIER:
