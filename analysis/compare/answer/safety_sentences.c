@@ -109,9 +109,8 @@ void tell_unsafe(const struct telling *t, bool says_why)
         cures |= !t->entrants[i].may_share_terms;
     }
     if (says_why && unsafe.count > 0)
-        telling_add_detail(
-            t, TEXT("%s%s.", having_hazards(t, unsafe, has_it),
-                    hides_it ? ", and a longer timeout may only outlast the faults" : ""));
+        telling_add_detail(t, TEXT("%s%s.", having_hazards(t, unsafe, has_it),
+                                   hides_it ? ", which a longer timeout may only hide" : ""));
     const bool helps_others = t->answer->suggests_fencing; /* see tell_design_gap() */
     t->answer->suggests_fencing |= fenced.count > 0;
     if (helps_others)

@@ -97,7 +97,7 @@ void tell_rate_of_choice(const struct telling *t, uint32_t choice)
     const char *below
         = shorter == GROUP_NONE
               ? "The"
-              : TEXT("%s has %s%s; the",
+              : TEXT(is_own ? "With %s: %s%s; the" : "%s has %s%s; the",
                      is_own ? telling_label(t, shorter) : telling_name(t, shorter, true),
                      rate_words(rate_of(t, shorter), limit_of(t, choice)).text,
                      rate_cause_words(rate_of(t, shorter)).text);

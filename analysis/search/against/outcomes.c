@@ -288,8 +288,8 @@ static struct grid table_of(const struct suite_outcomes *s)
             for (unsigned side = 0; side < SIDE_COUNT; side++)
                 grid_add(&g, "%s", row->has_metric ? regression_value_text(f, side).text : "");
             grid_add(&g, "%s", row->has_metric ? change_of_row(f).text : "");
-            const bool is_other = has_values && row->result == TEST_WORSE
-                                  && !(row->has_metric && f->shift == SHIFT_WORSE);
+            const bool is_other
+                = row->result == TEST_WORSE && row->has_metric && f->shift != SHIFT_WORSE;
             const char *remark = t->result == TEST_WRONG ? "" : old_versions[t->old].remark;
             grid_add(&g, "%s%s", results[row->result].mark,
                      is_other ? " in another metric" : remark);

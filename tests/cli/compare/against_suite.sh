@@ -79,7 +79,7 @@ ends_with 1 compare tests --against HEAD && matches '^crash.yaml \[three\] .* PA
 test_file crash.yaml 'variants: [{name: five, set: {cluster.nodes: 5}}]' && commit
 sed -i 's/nodes: 3/nodes: 2/' base.yaml
 ends_with 1 run tests
-ends_with 1 compare tests --against HEAD && matches '^crash.yaml  .* WORSE in another metric$' '^crash.yaml \[five\] .* PASS$'
+ends_with 1 compare tests --against HEAD && matches '^crash.yaml  .* WORSE$' '^crash.yaml \[five\] .* PASS$'
 suite 0 'passed/unchanged' tests --against HEAD --variant five
 
 # ---- A repair passes, unless it costs safety ----
@@ -140,6 +140,13 @@ ends_with 1 compare masked.yaml --against masked.yaml --set raft.election_timeou
 says '1 got worse' 'failover_time.p50 went from'
 printf '%s\n' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 5s' 'faults: [{at: 3s, for: 400ms, pause: leader}]' >pause.yaml
 ends_with 0 compare pause.yaml --against pause.yaml --set raft.election_timeout=600ms..800ms --runs 50 --tolerance 300%
+
+# ---- Beside a failover that stays the same, the mark says that another metric decides ----
+mkdir cold warm
+echo '{algorithm: raft, cluster: {nodes: 3}, duration: 10s, workload: {interval: 100ms, warm_up: 0s},
+  faults: [{at: 3s, crash: leader}], expect: [split_brain == 0]}' >warm/s.yaml
+sed 's/warm_up: 0s/warm_up: 1s/' warm/s.yaml >cold/s.yaml
+ends_with 1 compare cold --against warm && matches ' % +WORSE in another metric$'
 
 [ -z "$(ls -A temporary)" ] || fail "temporary files are left: $(ls -A temporary)"
 echo 'suites are compared with their earlier versions'
