@@ -236,17 +236,18 @@ static bool are_same(const struct selector *a, const struct selector *b)
 static void write_messages(struct model *m)
 {
     const struct scenario *s = m->s;
-    const bool has_tcp = s->transport == TRANSPORT_TCP;
     unsigned count = 0;
     m->label = "messages";
-    if (!has_tcp)
-        model_line(m, "datagrams%s; %s", s->fifo ? ", in order" : "",
-                   loss_words(m, &s->network, true));
-    else if (s->network.has_burst || s->network.loss > 0)
+    const bool has_loss = s->network.has_burst || s->network.loss > 0;
+    const char *except = !has_loss && *model_loss_briefly(m) != '\0' ? ", except:" : "";
+    if (s->transport != TRANSPORT_TCP)
+        model_line(m, "datagrams%s; %s%s", s->fifo ? ", in order" : "",
+                   loss_words(m, &s->network, true), except);
+    else if (has_loss)
         model_line(m, "TCP; of its packets, %s and then retransmitted",
                    loss_words(m, &s->network, true));
     else
-        model_line(m, "TCP; no packet loss");
+        model_line(m, "TCP; no packet loss%s", except);
     for (uint32_t i = 0; i < s->link_count; i++) {
         const struct link_rule *rule = &s->links[i], *next = rule + 1;
         const char *loss = loss_words(m, &rule->conditions, false);

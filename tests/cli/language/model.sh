@@ -133,6 +133,7 @@ modelled '{at: 5s, for: 1s, crash: c}' '`crash` has no target' --set 'cluster.re
 modelled '{at: 5s, clock_jump: n1, by: -2s}' 'jumps by -2 s'
 modelled '' 'TCP; no packet loss' --set network.transport=tcp
 modelled '' 'in the direction from n1 to n2, 5 % are lost' --set 'network.links=[{from: n1, to: n2, loss: 5%}]'
+modelled '' 'TCP; no packet loss, except:' --set network.transport=tcp --set 'network.links=[{from: n1, to: n2, loss: 5%}]'
 
 # The summary names what its figures include.
 in_full 0 run calm.yaml --set raft.election_timeout=1s..2s --set 'hiccups=[{pause: all, every: 10s, for: 100ms}]' \
