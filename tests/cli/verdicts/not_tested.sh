@@ -88,6 +88,10 @@ ends_with 1 run s.yaml --runs 20 && says 'never occurred'
 scenario 'duration: 1s' 'faults:' '- {when: any leads, chance: '{2{0..8},0.001}'%, latency: 1ms, for: 100ms}'
 ends_with 1 run s.yaml --runs 40 && says '`faults.9` did not happen in 40 of 40 runs'
 
+# ---- A rare stall that did not happen is named, with advice that leaves its rate alone ----
+scenario 'duration: 5s' 'hiccups: [{pause: all, every: exponential(6h), for: 1s}]'
+ends_with 1 run s.yaml && says '`hiccups.0` did not happen' 'longer runs' && omits sooner
+
 # ---- Expectations that cannot fail ----
 cannot_fail() { # EXPECTATION TEXT
     algorithm=bully scenario 'duration: 30s' 'faults: [{at: 15s, for: 5s, isolate: leader}]' "expect: [$1]"
