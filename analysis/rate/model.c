@@ -91,8 +91,8 @@ bool model_has_effect(const struct rate_model *m, uint32_t effects)
     return false;
 }
 
-/* With such jitter, followers time out without any bias. A false failover then needs that on several
- * links at once, as with pre-vote, and hardly any episode has so many biases. */
+/* With such jitter, followers time out without any bias. A false failover then needs that on
+ * several links at once, as with pre-vote, and hardly any episode has so many biases. */
 static bool has_wide_jitter(const struct rate_model *m, const struct distribution *latency)
 {
     constexpr uint64_t PERCENT = UINT64_MAX / 100;
