@@ -8,6 +8,7 @@
 #include "analysis/base/phrase_goal.h"
 #include "analysis/statistics/decision.h"
 #include "scenarios/language/expression/reading.h"
+#include "scenarios/language/expression/renamed_metrics.h"
 #include "scenarios/language/warnings/unmeasured.h"
 
 /* ---- The goals ------------------------------------------------------------------------------- */
@@ -132,9 +133,26 @@ static const char *why_valueless(const struct user_goals *goals, const struct us
     return NULL;
 }
 
+static bool has_removed_bound(const struct objective_term *t)
+{
+    return t != NULL
+           && (t->bound.is_removed || has_removed_bound(t->left) || has_removed_bound(t->right));
+}
+
+static bool is_on_removed_metric(const struct user_goals *goals, const struct user_goal *goal)
+{
+    if (goal->kind == USER_OBJECTIVE)
+        return has_removed_bound(goals->objectives.all[goal->index].root);
+    return goal->expression != NULL && expression_has_removed_metric(goal->expression);
+}
+
 static void find_obstacle(const struct user_goals *goals, struct user_goal *goal,
                           const struct scenario *s)
 {
+    if (is_on_removed_metric(goals, goal)) {
+        goal->obstacle = REMOVED_METRIC_WORDS;
+        return;
+    }
     goal->obstacle
         = goal->expression != NULL ? expression_constant_reason(s, goal->expression) : NULL;
     goal->is_constant = goal->obstacle != NULL;

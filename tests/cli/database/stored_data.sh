@@ -169,4 +169,5 @@ ends_with 1 compare removed.db --json
 holds "(SELECT group_concat(value ->> 'verdict') FROM json_each(j, '\$[0].variants[0].objectives')) = 'not_tested,passed'"
 ends_with 1 run removed.db 1 --set 'objectives=[]' --json
 holds "(SELECT group_concat(ifnull(value ->> 'value', 'none')) FROM json_each(j, '\$.expectations')) = 'none,none,1'"
+ends_with 0 why removed.db 1 --set 'expect=[]' && omits 'no run had anything to measure'
 ends_with 0 run removed.db 1 --set 'objectives=[]' --set 'expect=[elections == 1]'
