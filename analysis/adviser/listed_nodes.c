@@ -176,7 +176,7 @@ bool listed_nodes_fill(struct advice_search *search, struct candidate *candidate
 {
     struct candidate **control = &candidate->controls[CONTROL_LISTS];
     if (*control == NULL && needs_control(search, candidate)) {
-        /* It has the same changes, so it must stand behind the candidate in the search. */
+        /* It has the same changes, so it must stand behind the candidate in their list. */
         *control = arena_take(&search->arena, sizeof **control);
         **control = (struct candidate){
             .changes = candidate->changes, .completes_lists = true, .next = candidate->next};

@@ -12,7 +12,8 @@
 #define FAULT_BITS 64u
 
 /* Each depth continues the one before it, but DEPTH_VERIFY has a result of its own, with fresh
- * seeds. Only the variations of the scenario get DEPTH_GLANCE, because their runs are long. */
+ * seeds. Only the variations of the scenario and the rate get DEPTH_GLANCE, because their runs are
+ * long. */
 enum depth { DEPTH_NONE, DEPTH_GLANCE, DEPTH_SCREEN, DEPTH_SAMPLE, DEPTH_VERIFY };
 
 /* One symptom in one result. All zero: not measured. */
@@ -91,7 +92,7 @@ struct bench {
     struct arena *arena;
 };
 
-/* The order to bring a result to a depth. */
+/* The order to run a candidate in a trial, up to a depth. */
 struct result_job {
     struct bench *bench;
     const struct scenario *scenario; /* with the candidate's changes */
@@ -124,7 +125,7 @@ void result_reset(struct trial_result *result, const struct bench *bench);
  * it; see change_apply(). */
 struct scenario *result_scenario(const struct result_job *job, const struct fix_changes *changes);
 
-/* Runs the next seeds of this scenario, as many as the depth asks for and a result can afford.
+/* Runs the next seeds of this scenario, as many as the depth asks for and the budget allows.
  * False: *job->failure says why. */
 bool result_run(const struct result_job *job, const struct scenario *scenario,
                 struct counting counting);

@@ -189,7 +189,7 @@ void search_close(struct advice_search *search);
 /* Adds a copy, and returns its index; TRIALS_MAX if the search is full. */
 unsigned search_add_trial(struct advice_search *search, const struct trial *trial);
 
-/* Gives the result its runs, unless it has them, or the candidate is refused. */
+/* Runs the candidate in the trial, unless it has that depth already, or is refused. */
 bool search_fill(struct advice_search *search, struct candidate *candidate, unsigned trial,
                  enum depth depth, struct failure *failure);
 

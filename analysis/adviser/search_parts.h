@@ -7,7 +7,7 @@
 /* Runs the present settings in the late trials, or in the others, and lists their findings. False:
  * *failure says why. */
 bool present_measure(struct advice_search *search, bool late, struct failure *failure);
-/* Whether a run of the present settings had more events than a result can afford. */
+/* Whether a run of the present settings had more events than result_run_events(). */
 bool present_is_too_busy(const struct advice_search *search, unsigned trial);
 /* Whether the timeout is far from any sensible one, so that it must change in any case. */
 bool present_is_absurd(const struct advice_search *search);

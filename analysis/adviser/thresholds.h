@@ -5,15 +5,15 @@
 
 #include "sim/time.h"
 
-/* ---- Runs of a result ------------------------------------------------------------------------ */
+/* ---- Runs in a trial ------------------------------------------------------------------------- */
 
 #define SCREEN_RUNS 4u   /* enough to drop a candidate that is plainly bad */
 #define SAMPLE_RUNS 40u  /* enough to compare candidates */
 #define VERIFY_RUNS 200u /* without a failure, they show that fewer than 1.5 % of all runs fail */
 #define FRESH_SEED 1001u /* the first one of a verification; all other runs begin with seed 1 */
 
-/* A result may take one such share of the budget, so that long runs leave events for other
- * candidates. */
+/* The runs of a candidate in one trial may take one such share of the budget, so that long runs
+ * leave events for other candidates. */
 #define RESULT_SHARES 30u
 
 /* The search leaves one such share of the budget for the verification, surveys and values. */
