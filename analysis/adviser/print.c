@@ -499,6 +499,8 @@ static void add_rate_notes(struct advice_lines *lines, struct advice_search *sea
         add_note(lines, search, rate_span(&search->arena, rate));
         if (search->verdict != ADVICE_CANNOT_TELL && candidate_contradicts_rate(search->choice))
             advice_add_line(lines, LABELLED_NOTE, rates_omission_words(search, search->choice));
+    } else if (search->verdict != ADVICE_CANNOT_TELL && rate_is_blind(rate)) {
+        add_note(lines, search, rate_doubt(&search->arena, rate, search->bench.limit));
     }
 }
 

@@ -85,8 +85,8 @@ bool rates_measure(const struct result_job *job, const struct trial *)
     const enum rate_ruling ruling = decides(job) ? rate_ruling(rate, limit) : RATE_UNKNOWN;
     const bool is_too_high = ruling == RATE_TOO_HIGH || rate_is_clearly_too_high(rate, limit);
     /* If an objective's limit lies within the interval, a longer timeout can still be proven. */
-    const bool is_open
-        = ruling == RATE_TOO_LITTLE_COVERED && limit.is_objective && rate_has_hits(rate);
+    const bool is_open = ruling == RATE_TOO_LITTLE_COVERED && limit.is_objective
+                         && (rate_has_hits(rate) || rate_is_blind(rate));
     job->result->counts[SYMPTOM_FALSE_FAILOVERS]
         = (struct count){1, is_too_high, is_too_high, rate->per_day.value, is_open};
     return true;

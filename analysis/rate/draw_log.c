@@ -63,6 +63,9 @@ static void take_record(void *context, const struct world *w, const struct recor
 {
     struct draw_log *log = context;
     struct log_state *s = &log->state;
+    s->campaigns += r->kind == RECORD_PRE_CAMPAIGNED || r->kind == RECORD_CAMPAIGNED;
+    if (r->kind == RECORD_PRE_CAMPAIGNED) /* it changes nothing yet */
+        return;
     raise_alarm(log, r->at, r->at);
     s->election_at = r->at;
     s->election_steps++;
@@ -80,7 +83,8 @@ static void take_record(void *context, const struct world *w, const struct recor
 
 struct observer draw_log_observer(struct draw_log *log)
 {
-    return (struct observer){log, INTEREST(CAMPAIGNED) | INTEREST(STEPPED_DOWN) | INTEREST(LED),
+    const uint64_t campaigns = INTEREST(PRE_CAMPAIGNED) | INTEREST(CAMPAIGNED);
+    return (struct observer){log, campaigns | INTEREST(STEPPED_DOWN) | INTEREST(LED),
                              .on_record = take_record};
 }
 

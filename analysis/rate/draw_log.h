@@ -42,6 +42,7 @@ struct log_state {
     sim_ns stalls_end;  /* the same of those for stalls */
     sim_ns election_at; /* of the last campaign, win or step-down */
     uint32_t election_steps;
+    uint32_t campaigns;     /* including pre-votes */
     uint32_t last_failover; /* the number of its election */
     /* The false failovers since draw_log_forget(). After the first one, no draw is biased or
      * kept. */

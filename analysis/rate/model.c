@@ -91,8 +91,6 @@ bool model_has_effect(const struct rate_model *m, uint32_t effects)
     return false;
 }
 
-/* With such jitter, followers time out without any bias. A false failover then needs that on
- * several links at once, as with pre-vote, and hardly any episode has so many biases. */
 static bool has_wide_jitter(const struct rate_model *m, const struct distribution *latency)
 {
     constexpr uint64_t PERCENT = UINT64_MAX / 100;
@@ -103,7 +101,7 @@ static bool has_wide_jitter(const struct rate_model *m, const struct distributio
 
 static void add_latency(struct rate_model *m, const struct distribution *latency)
 {
-    m->has_unbiased_delay |= has_wide_jitter(m, latency);
+    m->has_wide_jitter |= has_wide_jitter(m, latency);
     const sim_ns longest = add_tail(m, latency)->steps[TAIL_STEP_COUNT - 1].length;
     m->samples_packets |= latency->kind != DISTRIBUTION_CONSTANT
                           && model_is_long(m, sim_times(longest, model_slowness(m)) / 1000);

@@ -46,7 +46,8 @@ struct rate_model {
 
     sim_ns recorded;         /* the longest recording of stalls; 0: there is none */
     double cut_per_day;      /* the stalls beyond stall_max */
-    bool has_unbiased_delay; /* no bias makes the false failovers after a long delay frequent */
+    bool has_unbiased_delay; /* a random delay can be long, but no bias lengthens it */
+    bool has_wide_jitter;    /* p1 and p99 of a latency lie over half a timeout apart */
     bool samples_packets;    /* a link can have a bias */
     bool can_copy;           /* the algorithm has no memory outside of the world */
 };

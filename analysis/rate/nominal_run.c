@@ -58,10 +58,12 @@ static void take_hit(struct window *w, sim_ns lattice)
 static void run_nominal(struct window *w, sim_ns until)
 {
     struct sampled_cluster *c = &w->cluster;
+    const uint32_t campaigns = c->log.state.campaigns;
     while (cluster_run_to_failover(c, until)) {
         take_hit(w, rng_between(c->random, 0, c->model->scale.cell - 1));
         draw_log_forget(&c->log, cluster_now(c));
     }
+    w->run->has_campaigns |= c->log.state.campaigns != campaigns;
 }
 
 static void run_episode(struct window *w)

@@ -28,6 +28,7 @@ struct nominal_run {
     double weight; /* of all hits */
     sim_ns time;   /* that counts; 0 if the cluster never had a leader */
     uint64_t episodes, events;
+    bool has_campaigns; /* in its window, without any bias */
 };
 
 /* The results are incomplete if interrupt_came(). */

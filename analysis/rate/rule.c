@@ -116,6 +116,11 @@ bool rate_is_proven(const struct rate *rate, struct rate_limit limit)
     return rate_doubt_of(rate, limit) == DOUBT_NONE;
 }
 
+bool rate_is_blind(const struct rate *rate)
+{
+    return rate->has_unbiased_delay && !rate_has_hits(rate);
+}
+
 bool rate_is_contradicted(const struct rate *rate, uint64_t count, double days)
 {
     return rate_is_known(rate)
@@ -135,10 +140,9 @@ enum rate_ruling rate_ruling(const struct rate *rate, struct rate_limit limit)
     if (limit.is_objective ? rate_is_clearly_too_high(rate, limit)
                            : rate->per_day.value >= limit.per_day)
         return RATE_TOO_HIGH;
-    const bool is_blind = rate->has_unbiased_delay && !rate_has_hits(rate);
     const bool is_covered = limit.is_objective
                                 ? rate_is_proven(rate, limit)
-                                : rate->days > 0 && covers_recordings(rate) && !is_blind;
+                                : rate->days > 0 && covers_recordings(rate) && !rate_is_blind(rate);
     return is_covered ? RATE_PASSES : RATE_TOO_LITTLE_COVERED;
 }
 

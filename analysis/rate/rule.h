@@ -58,8 +58,7 @@ enum rate_doubt rate_doubt_of(const struct rate *rate, struct rate_limit limit);
 enum rate_ruling {
     RATE_UNKNOWN, /* there is no estimate */
     RATE_TOO_HIGH,
-    /* No leader, a part of a recording, or none found among delays that the estimate can miss; or
-     * an objective is undecided. */
+    /* No leader, a part of a recording, rate_is_blind(); or an objective is undecided. */
     RATE_TOO_LITTLE_COVERED,
     RATE_PASSES
 };
@@ -69,6 +68,8 @@ enum rate_ruling rate_ruling(const struct rate *rate, struct rate_limit limit);
 bool rate_is_clearly_too_high(const struct rate *rate, struct rate_limit limit);
 /* Whether it lies below the limit, and there is no doubt. */
 bool rate_is_proven(const struct rate *rate, struct rate_limit limit);
+/* Whether it has found none, but can miss those after long delays. */
+bool rate_is_blind(const struct rate *rate);
 /* Whether the user's own runs, with `days` in all, have far more false failovers than the rate
  * allows. These then follow faults that the estimate omits. */
 bool rate_is_contradicted(const struct rate *rate, uint64_t count, double days);

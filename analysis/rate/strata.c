@@ -59,19 +59,27 @@ static unsigned worst_group(const struct strata *s, const struct rate_model *m)
     return worst;
 }
 
+/* If followers time out without any bias, a false failover needs that on several links at once, as
+ * with pre-vote. Hardly any episode has so many biases of latency. */
+static bool jitter_causes_campaigns(const struct strata *s, const struct rate_model *m)
+{
+    return m->has_wide_jitter && s->has_campaigns;
+}
+
 struct rate strata_rate(const struct strata *s, const struct rate_model *m)
 {
     const unsigned worst = worst_group(s, m);
     const struct weighted_sum sum = sum_of_group(s, m, worst);
-    struct rate rate = {estimate_weighted_sum(sum),
-                        effective_sample_size(sum),
-                        .rounds = s->rounds,
-                        .events = s->leaders.events,
-                        .days = (double) INFINITY,
-                        .recorded_days = (double) m->recorded / DAY,
-                        .cut_per_day = m->cut_per_day,
-                        .has_unbiased_delay = m->has_unbiased_delay,
-                        .example = typical_example(&s->causes[worst])};
+    struct rate rate
+        = {estimate_weighted_sum(sum),
+           effective_sample_size(sum),
+           .rounds = s->rounds,
+           .events = s->leaders.events,
+           .days = (double) INFINITY,
+           .recorded_days = (double) m->recorded / DAY,
+           .cut_per_day = m->cut_per_day,
+           .has_unbiased_delay = m->has_unbiased_delay || jitter_causes_campaigns(s, m),
+           .example = typical_example(&s->causes[worst])};
     for (unsigned group = 0; group < s->leaders.count; group++) {
         const struct weighted_sum other = sum_of_group(s, m, group);
         const double high = estimate_weighted_sum(other).high;
@@ -188,6 +196,7 @@ static void add_runs(struct strata *s, const struct rate_model *m, const struct 
         own->sums.largest = fmax(own->sums.largest, run->weight);
         own->sums.days += (double) run->time / DAY;
         own->runs++;
+        s->has_campaigns |= run->has_campaigns;
         own->episodes += run->episodes;
         own->events += run->events;
         own->phase = (own->phase + own->window) % (DISTRIBUTION_MAX / 2);

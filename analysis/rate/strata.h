@@ -26,6 +26,7 @@ struct strata {
     struct bias_learning *learnings; /* by regime */
     struct typical_cause *causes;    /* by group */
     uint32_t rounds;
+    bool has_campaigns; /* of any run; see struct nominal_run */
     struct arena arena;
 };
 

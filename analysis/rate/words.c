@@ -73,7 +73,9 @@ static struct amount value_of(const struct rate *rate, struct rate_limit limit)
 
 static const char *none_words(const struct rate *rate)
 {
-    return rate->is_undisturbed ? "none" : "none found";
+    if (rate->is_undisturbed)
+        return "none";
+    return rate_is_blind(rate) ? "undecided" : "none found";
 }
 
 struct phrase rate_leader_words(const struct rate *rate, struct rate_limit limit)
@@ -173,9 +175,9 @@ const char *rate_lack_words(struct arena *arena, const struct rate *rate, struct
     case DOUBT_CUT_STALLS:
         return "some stalls last over 100 timeouts, and the estimate cuts them short";
     case DOUBT_UNBIASED_DELAY:
-        return "the estimate can miss the long delays of a busy node, or of a latency that varies "
-               "by "
-               "over half a timeout";
+        return "the estimate can miss those after long delays, from jitter of over half a timeout "
+               "or "
+               "from a busy node";
     }
     sim_unreachable();
 }

@@ -121,6 +121,13 @@ estimate "$jitter, failure_timeout: 600ms"
 verdict passed
 estimate "$jitter" --set faults.0.latency=5ms..60ms
 verdict passed
+estimate "$jitter, failure_timeout: 400ms" --set faults.0.latency=20ms..240ms # no heartbeat comes late enough
+verdict passed
+echo "{duration: 40s, $jitter}" >jitter.yaml
+ends_with 0 tune jitter.yaml --set raft.pre_vote=false --set 'objectives=[false_failovers < 1/month]' --json
+holds "j -> 'set' LIKE '%election_timeout%'"
+ends_with 0 tune jitter.yaml --set raft.pre_vote=false --json
+is set '["raft.pre_vote=true"]' && holds "j ->> 'notes' LIKE '%not proven%'"
 estimate "$pre_vote, failure_timeout: 1s, network: {latency: 'lognormal(80ms, 0.3)'}"
 verdict passed
 
