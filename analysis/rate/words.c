@@ -175,7 +175,8 @@ const char *rate_lack_words(struct arena *arena, const struct rate *rate, struct
     case DOUBT_CUT_STALLS:
         return "some stalls last over 100 timeouts, and the estimate cuts them short";
     case DOUBT_UNBIASED_DELAY:
-        return "the estimate can miss those after long delays, from jitter of over half a timeout "
+        return "the estimate can miss false failovers after long delays, from jitter of over half "
+               "a timeout "
                "or "
                "from a busy node";
     }
