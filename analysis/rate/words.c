@@ -176,9 +176,7 @@ const char *rate_lack_words(struct arena *arena, const struct rate *rate, struct
         return "some stalls last over 100 timeouts, and the estimate cuts them short";
     case DOUBT_UNBIASED_DELAY:
         return "the estimate can miss false failovers after long delays, from jitter of over half "
-               "a timeout "
-               "or "
-               "from a busy node";
+               "a timeout or from a busy node";
     }
     sim_unreachable();
 }

@@ -132,8 +132,7 @@ static const char *hint_for_short_timeout(const struct telling *t, uint32_t grou
           && rate->per_day.value > PERSISTING_SHARE * rate_of(t, before)->per_day.value;
     if (t->all->all[group].traits.loses_datagrams && !rate_is_of_stalls(rate))
         return "With lost datagrams, the number of heartbeats in a timeout counts. Set a fixed "
-               "heartbeat "
-               "and add longer timeouts, or ask `conclave tune`.";
+               "heartbeat and add longer timeouts, or ask `conclave tune`.";
     return persists ? "A longer timeout hardly helped, so ask `conclave tune` for other settings."
                     : "Add longer timeouts, or ask `conclave tune`.";
 }

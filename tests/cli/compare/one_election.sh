@@ -47,7 +47,7 @@ omits 'owntime'
 ends_with 0 compare sizes.db --format latex
 says 'lection messages' 'onvergence rounds'
 ends_with 0 compare sizes.db --json
-holds "j ->> '\$[0].metric' = 'election_messages' AND j ->> '\$[1].metric' = 'downtime.mean' AND j ->> '\$[#-1].metric' = 'convergence_time'"
+holds "j ->> '\$[0].metric' = 'election_messages' AND j ->> '\$[1].metric' = 'downtime.total' AND j ->> '\$[#-1].metric' = 'convergence_time'"
 ends_with 0 plot sizes.db --csv sizes.csv
 [ "$(csv_metrics sizes.csv)" = "election_messages convergence_rounds" ] || fail "the CSV has $(csv_metrics sizes.csv)"
 draws sizes.db --x cluster.nodes

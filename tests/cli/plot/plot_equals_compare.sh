@@ -87,7 +87,7 @@ inside plot.gp omits '"False failovers: '
 draws timeouts.db --kind heatmap
 has_title "$answer"
 agrees lost_time 8 'SELECT estimate AS v FROM drawn ORDER BY x_value DESC, y'
-inside plot.gp matches '"False failovers: .* s: [0-9]+ a month' # a shorter timeout loses less time
+inside plot.gp matches '"False failovers: .* s has [0-9]+ a month' # a shorter timeout loses less time
 
 means='SELECT avg(value) AS v FROM drawn GROUP BY label ORDER BY min(rowid)'
 draws timeouts.db --kind downtime

@@ -64,7 +64,7 @@ draws timeouts.db
 for options in '--title Mine' '--metric downtime.total'; do
     # shellcheck disable=SC2086 # several words
     draws timeouts.db --kind heatmap $options
-    inside plot.gp matches 'False failovers: .* s: [0-9]+ a month'
+    inside plot.gp matches 'False failovers: .* s has [0-9]+ a month'
 done
 sweeps untested crash.yaml --vary algorithm=bully,lease
 draws untested.db --title ''

@@ -43,8 +43,11 @@ Test(stalls, only_the_elections_that_they_cause_are_theirs)
               "hiccups: [{pause: all, every: \"exponential(1s)\", for: 20ms},\n"
               "  {pause: leader, every: 5m, for: 4s}]");
     cr_expect_eq(running_metric(&r, "elections"), 5);
-    cr_expect_eq(running_metric(&r, "false_failovers"), 2);
     cr_assert_eq(result->fault_count, 5);
+    unsigned stalls = 0;
+    for (uint32_t i = 0; i < result->fault_count; i++)
+        stalls += result->faults[i].spec >= r.scenario->fault_count;
+    cr_expect_eq(stalls, 2);
     cr_expect_eq(result_fault(result, result->faults[4].occurrence + 1), &result->faults[4]);
     cr_expect_null(result_fault(result, 1));
     running_close(&r);

@@ -235,7 +235,18 @@ Test(system_rules, the_next_failover_of_a_partitioned_master_begins_with_its_cra
 {
     always(SPLIT_PAIR(", {at: 110s, crash: n2}"), "failover_time.max", 10, 10);
     always(SPLIT_PAIR(", {at: 80s, for: 5s, crash: n2}"), "failover_time.max", 8, 9);
-    always(SPLIT_PAIR(", {at: 80s, for: 5s, crash: n2}"), "false_failovers", 1, 1);
+
+    struct running r;
+    running_open(&r, SPLIT_PAIR(", {at: 80s, for: 5s, crash: n2}"), NULL, 0);
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        const struct run_result *result = running_run(&r, seed);
+        unsigned without_crash = 0;
+        for (uint32_t i = 0; i < result->election_count; i++)
+            without_crash += result->elections[i].outcome == ELECTION_WON
+                             && trigger_is_without_crash(result->elections[i].trigger);
+        cr_expect_eq(without_crash, 1, "seed %u", (unsigned) seed);
+    }
+    running_close(&r);
 }
 
 Test(system_rules, without_a_majority_each_side_of_a_partition_has_its_own_failovers)
