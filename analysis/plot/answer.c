@@ -94,15 +94,15 @@ bool answer_tell(struct database *database, struct plot_runs *runs,
 {
     if (runs->groups->count < 2 || runs->whole != NULL || request->one_run)
         return true;
-    const struct answer *v = runs_answer(database, runs, failure);
-    if (v == NULL)
+    const struct answer *a = runs_answer(database, runs, failure);
+    if (a == NULL)
         return false;
     const struct names names = {chart, runs};
     struct naming naming = {&names, words_of_name, words_of_key, NULL};
-    if (v->outcome.choice != GROUP_NONE)
-        naming.choice = name_choice(&names, v->outcome.choice);
+    if (a->outcome.choice != GROUP_NONE)
+        naming.choice = name_choice(&names, a->outcome.choice);
     struct answer_title title = {};
-    const bool good = answer_title(database, runs->groups, runs->contenders, v, &naming,
+    const bool good = answer_title(database, runs->groups, runs->contenders, a, &naming,
                                    &chart->arena, &title, failure);
     chart->hidden_rates = title.rate_detail;
     if (title.is_warning)
@@ -114,17 +114,17 @@ bool answer_tell(struct database *database, struct plot_runs *runs,
     return good;
 }
 
-void answer_quote(struct chart *chart, const struct answer *v)
+void answer_quote(struct chart *chart, const struct answer *a)
 {
-    if (v == NULL || v->is_advice || v->count < 2)
+    if (a == NULL || a->is_advice || a->count < 2)
         return;
     bool prefers_any = false;
-    for (uint32_t i = 0; i < v->count; i++)
+    for (uint32_t i = 0; i < a->count; i++)
         prefers_any
-            |= v->outcome.standings[i].has_star || v->outcome.standings[i].out == OUT_DESIGN;
-    if (!prefers_any && v->outcome.no_choice != NO_CHOICE_UNTESTED)
+            |= a->outcome.standings[i].has_star || a->outcome.standings[i].out == OUT_DESIGN;
+    if (!prefers_any && a->outcome.no_choice != NO_CHOICE_UNTESTED)
         return;
-    chart->answer = arena_format(&chart->arena, "%s", v->sentence);
-    for (unsigned i = 0; i < v->detail_count; i++)
-        chart->answer = arena_format(&chart->arena, "%s %s", chart->answer, v->details[i]);
+    chart->answer = arena_format(&chart->arena, "%s", a->sentence);
+    for (unsigned i = 0; i < a->detail_count; i++)
+        chart->answer = arena_format(&chart->arena, "%s %s", chart->answer, a->details[i]);
 }

@@ -73,9 +73,9 @@ const char *caveats_hazard(struct chart *chart, struct caveats c)
     return NULL;
 }
 
-static bool objects_to_design(const struct answer *v, uint32_t group)
+static bool objects_to_design(const struct answer *a, uint32_t group)
 {
-    const struct outcome *o = &v->outcome;
+    const struct outcome *o = &a->outcome;
     return o->standings[group].out == OUT_DESIGN
            || (o->no_choice == NO_CHOICE_UNTESTED && o->contests->lack == LACK_GUARD);
 }
@@ -83,16 +83,16 @@ static bool objects_to_design(const struct answer *v, uint32_t group)
 const char *caveats_with_design_gap(struct chart *chart, const struct plot_runs *runs,
                                     unsigned series, const char *name)
 {
-    const struct answer *v = runs->answer;
-    if (v == NULL || v->is_advice || *name == '\0')
+    const struct answer *a = runs->answer;
+    if (a == NULL || a->is_advice || *name == '\0')
         return name;
     bool objects = false, all_lack_guard = true, all_share_terms = true;
     for (const struct plot_run *run = runs->runs; run < runs->runs + runs->count; run++) {
         if (run->series != series || run->group == GROUP_NONE)
             continue;
-        objects |= objects_to_design(v, run->group);
-        all_lack_guard &= v->entrants[run->group].needs_guard;
-        all_share_terms &= v->entrants[run->group].may_share_terms;
+        objects |= objects_to_design(a, run->group);
+        all_lack_guard &= a->entrants[run->group].needs_guard;
+        all_share_terms &= a->entrants[run->group].may_share_terms;
     }
     const bool is_unsafe = caveats_hazard(chart, caveats_of_series(runs, series)) != NULL;
     if (!objects || is_unsafe || (!all_lack_guard && !all_share_terms))

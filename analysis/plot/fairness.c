@@ -58,16 +58,16 @@ static bool read_answer(struct database *database, struct plot_runs *runs, struc
 {
     if (!needs_answer(runs->contenders))
         return true;
-    const struct answer *v = runs_answer(database, runs, failure);
-    if (v == NULL)
+    const struct answer *a = runs_answer(database, runs, failure);
+    if (a == NULL)
         return false;
     for (struct plot_run *run = runs->runs; run < runs->runs + runs->count; run++) {
-        const struct variant_facts *facts = &v->facts[run->group];
+        const struct variant_facts *facts = &a->facts[run->group];
         const struct traits *traits = &runs->contenders->all[run->group].traits;
-        run->timeout = v->hides_timeouts ? traits->election_timeout : 0;
+        run->timeout = a->hides_timeouts ? traits->election_timeout : 0;
         run->least_timeout = setting_of(traits);
         run->unmeasured_losses
-            = v->measures_losses_unequally && !run->lost_writes && !facts->counts_lost_writes;
+            = a->measures_losses_unequally && !run->lost_writes && !facts->counts_lost_writes;
     }
     return true;
 }

@@ -11,10 +11,10 @@ bool rates_are_about(const struct metric_info *metric)
     return strcmp(metric->name, "false_failovers") == 0;
 }
 
-bool rates_exist(const struct answer *v)
+bool rates_exist(const struct answer *a)
 {
-    for (uint32_t i = 0; i < v->count; i++)
-        if (rate_has_value(&v->facts[i].rate) && !v->facts[i].rate.is_undisturbed)
+    for (uint32_t i = 0; i < a->count; i++)
+        if (rate_has_value(&a->facts[i].rate) && !a->facts[i].rate.is_undisturbed)
             return true;
     return false;
 }
@@ -27,22 +27,22 @@ const struct rate *rates_find(const struct plot_runs *runs, const struct caveats
     return rate_has_value(rate) ? rate : NULL;
 }
 
-struct rate_limit rates_unit(const struct answer *v)
+struct rate_limit rates_unit(const struct answer *a)
 {
-    return v->checks.objectives[0].rate_limit;
+    return a->checks.objectives[0].rate_limit;
 }
 
-double rates_common_limit(const struct answer *v)
+double rates_common_limit(const struct answer *a)
 {
-    for (uint32_t i = 1; i < v->count; i++)
-        if (v->checks.objectives[i].rate_limit.per_day != rates_unit(v).per_day)
+    for (uint32_t i = 1; i < a->count; i++)
+        if (a->checks.objectives[i].rate_limit.per_day != rates_unit(a).per_day)
             return 0;
-    return rates_unit(v).per_day;
+    return rates_unit(a).per_day;
 }
 
-bool rates_have_number(const struct answer *v, const struct rate *rate)
+bool rates_have_number(const struct answer *a, const struct rate *rate)
 {
-    return rate != NULL && rate_has_hits(rate) && !rate_is_below_display(rate, rates_unit(v));
+    return rate != NULL && rate_has_hits(rate) && !rate_is_below_display(rate, rates_unit(a));
 }
 
 void rates_note(struct chart *chart)

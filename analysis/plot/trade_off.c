@@ -211,10 +211,10 @@ static void add_signs(const struct trade *t, const struct scatter *s, struct cha
 static bool find_points(struct database *database, struct trade *t, struct chart *chart,
                         struct failure *failure)
 {
-    const struct answer *v = NULL;
-    if (t->runs->whole == NULL && (v = runs_answer(database, t->runs, failure)) == NULL)
+    const struct answer *a = NULL;
+    if (t->runs->whole == NULL && (a = runs_answer(database, t->runs, failure)) == NULL)
         return false;
-    answer_quote(chart, v);
+    answer_quote(chart, a);
     t->points = arena_array(&chart->arena, t->count, sizeof *t->points);
     for (unsigned i = 0; i < t->count; i++) {
         struct point *p = &t->points[i];
@@ -225,11 +225,11 @@ static bool find_points(struct database *database, struct trade *t, struct chart
             && !rates_have_number(t->runs->answer, rates_find(t->runs, &p->caveats)))
             p->low_rate = chart_words(chart, "%s", points_rate_text(rates, i).text);
         const uint32_t group = p->caveats.run->group;
-        if (v == NULL || group == GROUP_NONE)
+        if (a == NULL || group == GROUP_NONE)
             continue;
-        const struct outcome *o = &v->outcome;
-        p->is_chosen = v->is_advice ? o->choice == group : o->standings[group].has_star;
-        p->is_tied = !v->is_advice && o->no_choice == NO_CHOICE_TIE && o->standings[group].is_top;
+        const struct outcome *o = &a->outcome;
+        p->is_chosen = a->is_advice ? o->choice == group : o->standings[group].has_star;
+        p->is_tied = !a->is_advice && o->no_choice == NO_CHOICE_TIE && o->standings[group].is_top;
     }
     return true;
 }
@@ -258,11 +258,11 @@ static bool has_outliers(const struct trade *t, const struct table *table, bool 
 static struct scale scale_with_limit(const struct trade *t, const struct points *rates,
                                      struct chart *chart)
 {
-    const struct answer *v = t->runs->answer;
+    const struct answer *a = t->runs->answer;
     struct extent e = {};
-    extent_add(&e, rates_unit(v).per_day, NAN, NAN);
+    extent_add(&e, rates_unit(a).per_day, NAN, NAN);
     for (unsigned i = 0; i < t->count; i++)
-        if (rates_have_number(v, rates_find(t->runs, &rates->caveats[i])))
+        if (rates_have_number(a, rates_find(t->runs, &rates->caveats[i])))
             extent_add(&e, rates->table.rows[i].estimate, NAN, NAN);
     return scale_of_rates(chart, &e);
 }
@@ -327,10 +327,10 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
     find_low_points(t, chart);
     s.x = scale_of(t, OVERLAY_X, chart);
     s.y = scale_of(t, OVERLAY_Y, chart);
-    const struct answer *v = t->runs->answer;
-    s.has_stars = v != NULL && v->outcome.choice == GROUP_NONE;
+    const struct answer *a = t->runs->answer;
+    s.has_stars = a != NULL && a->outcome.choice == GROUP_NONE;
     s.choice = s.has_stars ? "best of those that pass" : "choice";
-    s.rate_limit = t->xs->has_rates || t->ys->has_rates ? rates_common_limit(v) : 0;
+    s.rate_limit = t->xs->has_rates || t->ys->has_rates ? rates_common_limit(a) : 0;
     write_csv(t, chart); /* while each variant is a series */
     s.joined = find_lines(t, &axis);
     if (!s.joined && t->count > SCATTER_NAMES_MAX)

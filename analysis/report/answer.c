@@ -93,16 +93,16 @@ static void write_headlines(struct report *r, const struct headlines *h)
 /* The whole answer of `tune` has many paragraphs, so it follows the table. */
 static void write_lead(struct report *r, const struct overview *o)
 {
-    const struct answer *v = o->answer;
-    if (v->is_advice) {
-        report_element(r->out, "<p class=\"lead\">", v->advice_headline, ".</p>\n");
+    const struct answer *a = o->answer;
+    if (a->is_advice) {
+        report_element(r->out, "<p class=\"lead\">", a->advice_headline, ".</p>\n");
         return;
     }
-    report_element(r->out, "<p class=\"lead\">", v->sentence, "</p>\n");
-    for (unsigned i = 0; i < v->detail_count; i++)
-        report_element(r->out, "<p>", v->details[i], "</p>\n");
-    if (v->headlines.count > 0)
-        write_headlines(r, &v->headlines);
+    report_element(r->out, "<p class=\"lead\">", a->sentence, "</p>\n");
+    for (unsigned i = 0; i < a->detail_count; i++)
+        report_element(r->out, "<p>", a->details[i], "</p>\n");
+    if (a->headlines.count > 0)
+        write_headlines(r, &a->headlines);
 }
 
 static bool has_false_failovers(const struct report *r)
@@ -140,23 +140,23 @@ static void write_terms(struct report *r)
 /* The plot stands between the answer and the notes, so the gravest ones are announced above it. */
 static void write_doubt(struct report *r, bool has_table)
 {
-    const struct answer *v = r->answer;
+    const struct answer *a = r->answer;
     const char *doubt = NULL;
     if (!has_table)
-        doubt = v->untested;
-    else if (v->untested != NULL)
+        doubt = a->untested;
+    else if (a->untested != NULL)
         doubt = "The runs did not test everything; see the table and its notes.";
-    else if (v->caveats[CAVEAT_UNFAIR] != NULL)
+    else if (a->caveats[CAVEAT_UNFAIR] != NULL)
         doubt = "The comparison may be unfair; see the notes below the table.";
     if (doubt != NULL)
         report_element(r->out, "<p class=\"doubt\">", doubt, "</p>\n");
 }
 
 /* The advice of `tune` has settings that its headline and the table lack. */
-static void write_advice(struct report *r, const struct answer *v)
+static void write_advice(struct report *r, const struct answer *a)
 {
     report_section(r, "Settings to change", true);
-    for (const char *rest = v->sentence; *rest != '\0';)
+    for (const char *rest = a->sentence; *rest != '\0';)
         rest = write_paragraph(r->out, rest);
     fputs("</details>\n", r->out);
 }
@@ -164,16 +164,16 @@ static void write_advice(struct report *r, const struct answer *v)
 #define ROWS_PER_ALGORITHM 3u /* at least, as far as the report has room */
 
 /* All variants, the best first. Those that pass their checks are better than all others. */
-static const uint32_t *variants_by_merit(struct report *r, const struct answer *v)
+static const uint32_t *variants_by_merit(struct report *r, const struct answer *a)
 {
     const uint32_t count = r->groups.count;
     uint32_t *by_rank = arena_array(&r->arena, count, sizeof *by_rank);
     uint32_t *sorted = arena_array(&r->arena, count, sizeof *sorted), *next = sorted;
     for (uint32_t i = 0; i < count; i++)
-        by_rank[v->facts[i].rank] = i;
+        by_rank[a->facts[i].rank] = i;
     for (enum check_result result = CHECK_PASSED; result <= CHECK_FAILED; result++)
         for (uint32_t i = 0; i < count; i++)
-            if (v->checks.results[by_rank[i]] == result)
+            if (a->checks.results[by_rank[i]] == result)
                 *next++ = by_rank[i];
     sim_assert(next == sorted + count);
     return sorted;
@@ -191,12 +191,12 @@ static uint32_t count_same_algorithm(const struct run_groups *g, const uint32_t 
 
 /* Of too many variants, keeps the first one, the one with the worst run, the best ones of each
  * algorithm, and then the best of the rest. */
-static void choose_variants(struct report *r, const struct answer *v)
+static void choose_variants(struct report *r, const struct answer *a)
 {
     const uint32_t count = r->groups.count;
     if (count <= REPORT_VARIANTS_MAX)
         return;
-    const uint32_t *sorted = variants_by_merit(r, v);
+    const uint32_t *sorted = variants_by_merit(r, a);
     bool *chosen = arena_array(&r->arena, count, sizeof *chosen);
     uint32_t best[REPORT_VARIANTS_MAX - 2] = {}, taken = 0;
     for (uint32_t round = 1; round <= ROWS_PER_ALGORITHM + 1; round++)
@@ -323,32 +323,32 @@ static void write_player_of_grid(struct report *r)
 
 bool report_judge(struct report *r)
 {
-    struct answer *v = arena_array(&r->arena, 1, sizeof *v);
+    struct answer *a = arena_array(&r->arena, 1, sizeof *a);
     if (!answer_judge(r->database, &r->groups, &r->source->contenders,
-                      &(struct answer_question){.view = r->view}, &r->arena, v, r->failure))
+                      &(struct answer_question){.view = r->view}, &r->arena, a, r->failure))
         return false;
-    r->problems = v->problems;
-    r->sums = v->sums;
-    r->checks = &v->checks;
-    r->answer = v;
-    r->source->runs.answer = v;
-    if (!election_causes_read(r->database, &v->ends.complete, &r->arena, &r->causes, r->failure))
+    r->problems = a->problems;
+    r->sums = a->sums;
+    r->checks = &a->checks;
+    r->answer = a;
+    r->source->runs.answer = a;
+    if (!election_causes_read(r->database, &a->ends.complete, &r->arena, &r->causes, r->failure))
         return false;
-    choose_variants(r, v);
+    choose_variants(r, a);
     return true;
 }
 
 bool report_answer(struct report *r)
 {
-    const struct answer *v = r->answer;
+    const struct answer *a = r->answer;
     struct overview o;
-    if (!overview_read(r->database, &r->groups, v, (struct text_list){0}, NULL, &r->arena, &o,
+    if (!overview_read(r->database, &r->groups, a, (struct text_list){0}, NULL, &r->arena, &o,
                        r->failure))
         return false;
     write_title(r);
     write_lead(r, &o);
     write_terms(r);
-    const bool has_table = r->groups.count > 1 || v->checks.has_objectives;
+    const bool has_table = r->groups.count > 1 || a->checks.has_objectives;
     write_doubt(r, has_table);
     if (!report_default_plot(r, is_long_list(&o) ? r->shown_source : r->source))
         return false;
@@ -361,8 +361,8 @@ bool report_answer(struct report *r)
     if (!has_table)
         report_play(r, 0);
     fputs("</header>\n", r->out);
-    if (v->is_advice)
-        write_advice(r, v);
+    if (a->is_advice)
+        write_advice(r, a);
     return true;
 }
 

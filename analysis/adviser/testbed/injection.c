@@ -96,11 +96,13 @@ struct injection injection_of_leader(const struct testbed *testbed, sim_ns ready
 
 /* A window can end before the last fault: a replacement adds its new member later, and a cluster
  * can stay down from the planned step on. */
-static sim_ns end_of(const struct injection *t, const struct scenario *s, sim_ns timeout)
+static sim_ns end_of(const struct injection *injection, const struct scenario *s, sim_ns timeout)
 {
-    const sim_ns end = sim_add(t->at, t->window);
+    const sim_ns end = sim_add(injection->at, injection->window);
     const sim_ns last
-        = t->failure != NULL ? case_last_fault_at(t->failure, t->ready, t->at) : t->at;
+        = injection->failure != NULL
+              ? case_last_fault_at(injection->failure, injection->ready, injection->at)
+              : injection->at;
     return end >= last ? end : rounded(timeout, sim_add(last, window_of(s, timeout)));
 }
 
@@ -123,38 +125,41 @@ static const char *write_fault(FILE *out, const char *separator, const struct in
     return ", ";
 }
 
-static const char *faults_of(const struct injection *t, const struct scenario *s,
+static const char *faults_of(const struct injection *injection, const struct scenario *s,
                              struct arena *arena)
 {
-    const char *setup = t->setup != NULL ? t->setup : "";
+    const char *setup = injection->setup != NULL ? injection->setup : "";
     struct builder b;
     FILE *out = builder_open(&b, arena);
     fprintf(out, "[%s", setup);
-    const char *separator = write_fault(out, *setup != '\0' ? ", " : "", &t->preparation);
-    separator = write_fault(out, separator, &t->fault);
-    if (t->failure != NULL) {
+    const char *separator = write_fault(out, *setup != '\0' ? ", " : "", &injection->preparation);
+    separator = write_fault(out, separator, &injection->fault);
+    if (injection->failure != NULL) {
         fputs(separator, out);
-        case_write_faults(out, s, t->failure, t->ready, t->at);
+        case_write_faults(out, s, injection->failure, injection->ready, injection->at);
     }
     fputc(']', out);
     return builder_close(&b);
 }
 
-struct fix_changes injection_changes(const struct injection *t, const struct scenario *s,
+struct fix_changes injection_changes(const struct injection *injection, const struct scenario *s,
                                      struct arena *arena)
 {
     const sim_ns timeout = times_timeout(s);
-    const char *duration = arena_format(arena, "%s", exact_time(end_of(t, s, timeout)).text);
-    struct fix_changes c = {{{"faults", faults_of(t, s, arena)}, {"duration", duration}}, 2};
-    if (t->load == LOAD_LIGHT || t->load == LOAD_SPARSE) {
-        const unsigned rate = t->load == LOAD_LIGHT ? WRITES_TO_MEASURE : WRITES_TO_DETECT;
+    const char *duration
+        = arena_format(arena, "%s", exact_time(end_of(injection, s, timeout)).text);
+    struct fix_changes c
+        = {{{"faults", faults_of(injection, s, arena)}, {"duration", duration}}, 2};
+    if (injection->load == LOAD_LIGHT || injection->load == LOAD_SPARSE) {
+        const unsigned rate = injection->load == LOAD_LIGHT ? WRITES_TO_MEASURE : WRITES_TO_DETECT;
         writes_add(&c, s, rounded(timeout, writes_interval(s, rate)), arena);
-    } else if (t->load == LOAD_IDLE && s->workload.interval > 0) {
+    } else if (injection->load == LOAD_IDLE && s->workload.interval > 0) {
         writes_add(&c, s, 0, arena);
     }
-    if (t->failure != NULL && t->failure->kind == CASE_REPLACEMENT && s->spares == 0)
+    if (injection->failure != NULL && injection->failure->kind == CASE_REPLACEMENT
+        && s->spares == 0)
         fix_changes_set(&c, "cluster.spares", "1");
-    if (!t->keeps_stalls)
+    if (!injection->keeps_stalls)
         fix_changes_calm(&c, s);
     return c;
 }

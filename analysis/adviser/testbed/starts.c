@@ -45,20 +45,20 @@ struct injection start_trial(const struct testbed *testbed, const struct start *
 }
 
 /* Results list only the cluster's leaders, so this pauses `store_leader` and reads the target. */
-static bool find_store_leader(struct search *h, struct injection t, node_id *leader)
+static bool find_store_leader(struct search *h, struct injection injection, node_id *leader)
 {
     char faults[2 * SETUP_TEXT_MAX];
     struct run_record record;
     if (h->testbed->source->services < 2 || h->testbed->source->algorithm->store_term == NULL)
         return true;
-    (void) snprintf(faults, sizeof faults, "%s%s{at: %s, pause: store_leader}", t.setup,
-                    *t.setup != '\0' ? ", " : "", exact_time(t.ready).text);
-    t.setup = faults;
-    t.window = injection_round(h->testbed, 1);
-    const bool good = injection_simulate(h->testbed, &t, &record, h->failure);
+    (void) snprintf(faults, sizeof faults, "%s%s{at: %s, pause: store_leader}", injection.setup,
+                    *injection.setup != '\0' ? ", " : "", exact_time(injection.ready).text);
+    injection.setup = faults;
+    injection.window = injection_round(h->testbed, 1);
+    const bool good = injection_simulate(h->testbed, &injection, &record, h->failure);
     const struct run_result *r = &record.result;
     for (uint32_t i = 0; good && i < r->fault_count; i++)
-        if (r->faults[i].begin == t.ready && r->faults[i].target_count == 1)
+        if (r->faults[i].begin == injection.ready && r->faults[i].target_count == 1)
             *leader = r->fault_targets[r->faults[i].target_begin];
     run_record_free(&record);
     return good;
@@ -67,35 +67,36 @@ static bool find_store_leader(struct search *h, struct injection t, node_id *lea
 static bool keep(struct search *h, uint64_t seed)
 {
     const struct setup_run *result = &h->runs->of[seed - 1];
-    struct injection *t = &h->injection;
-    t->seed = h->testbed->skipped_seeds + seed;
-    h->starts->plain += *t->setup == '\0';
-    h->starts->unstable += *t->setup == '\0' && result->leader == NODE_NONE;
+    struct injection *injection = &h->injection;
+    injection->seed = h->testbed->skipped_seeds + seed;
+    h->starts->plain += *injection->setup == '\0';
+    h->starts->unstable += *injection->setup == '\0' && result->leader == NODE_NONE;
     if (result->leader == NODE_NONE)
         return true;
     struct start *start = &h->starts->of[result->leader];
-    if (start->count == 0 ? starts_cover(h->starts, h->testbed->source, result->leader)
-                          : start->count == START_TRIALS || strcmp(start->setup, t->setup) != 0)
+    if (start->count == 0
+            ? starts_cover(h->starts, h->testbed->source, result->leader)
+            : start->count == START_TRIALS || strcmp(start->setup, injection->setup) != 0)
         return true;
-    (void) snprintf(start->setup, sizeof start->setup, "%s", t->setup);
-    start->ready = t->ready;
+    (void) snprintf(start->setup, sizeof start->setup, "%s", injection->setup);
+    start->ready = injection->ready;
     struct start_seed *kept = &start->seeds[start->count++];
-    *kept
-        = (struct start_seed){t->seed, *t->setup != '\0' && result->breaks_requirement, NODE_NONE};
-    return find_store_leader(h, *t, &kept->store_leader);
+    *kept = (struct start_seed){injection->seed,
+                                *injection->setup != '\0' && result->breaks_requirement, NODE_NONE};
+    return find_store_leader(h, *injection, &kept->store_leader);
 }
 
 /* Only stable starts count, so that each problem of a trial is due to its failure. */
 static bool note_start(void *context, const struct run_record *record)
 {
     struct search *h = context;
-    const struct injection *t = &h->injection;
+    const struct injection *injection = &h->injection;
     struct injection_result result;
     uint32_t leaderships = 0;
-    if (!injection_observe(t, record, h->required, &result, h->failure))
+    if (!injection_observe(injection, record, h->required, &result, h->failure))
         return false;
     for (uint32_t i = 0; i < record->result.leadership_count; i++)
-        leaderships += record->result.leaderships[i].end > t->ready;
+        leaderships += record->result.leaderships[i].end > injection->ready;
     const bool calm = problems_worst(&result.problems) == PROBLEM_COUNT && leaderships == 1;
     h->runs->of[h->runs->count++]
         = (struct setup_run){calm ? result.leader : NODE_NONE, result.breaks_requirement};

@@ -72,27 +72,27 @@ static uint32_t group_named(const struct run_groups *groups, const char *name)
  * best shown as a list. */
 static void arrange(const struct deciding *d)
 {
-    struct answer *v = d->answer;
-    v->grid = curves_of(&v->factors, d->groups, d->arena);
-    v->curves = (struct curves){0};
-    if (v->grid.key == NULL)
+    struct answer *a = d->answer;
+    a->grid = curves_of(&a->factors, d->groups, d->arena);
+    a->curves = (struct curves){0};
+    if (a->grid.key == NULL)
         return;
     const bool can_rank = find_obstacle(d) == NULL;
-    if (v->grid.has_blocks && (can_rank || v->factors.are_chosen))
+    if (a->grid.has_blocks && (can_rank || a->factors.are_chosen))
         return;
-    const bool is_list = v->outcome.condition_count == 1 && v->timeout_key == NULL
-                         && v->study.kind != STUDY_OF_ELECTION;
+    const bool is_list = a->outcome.condition_count == 1 && a->timeout_key == NULL
+                         && a->study.kind != STUDY_OF_ELECTION;
     if (!can_rank || (is_list && d->groups->count <= LISTED_VARIANTS_MAX))
-        v->grid = (struct curves){0};
-    else if (d->all->differ_in_algorithm && !is_list && curves_compete(&v->grid, d->all))
-        v->curves = v->grid;
+        a->grid = (struct curves){0};
+    else if (d->all->differ_in_algorithm && !is_list && curves_compete(&a->grid, d->all))
+        a->curves = a->grid;
 }
 
-bool answer_fix_factor(struct answer *v, const struct run_groups *groups, struct arena *arena)
+bool answer_fix_factor(struct answer *a, const struct run_groups *groups, struct arena *arena)
 {
-    if (v->grid.count == 0 || !factors_fix_last(&v->factors, NULL))
+    if (a->grid.count == 0 || !factors_fix_last(&a->factors, NULL))
         return false;
-    v->grid = curves_of(&v->factors, groups, arena);
+    a->grid = curves_of(&a->factors, groups, arena);
     return true;
 }
 
@@ -106,45 +106,45 @@ struct phrase answer_runs(const struct run_groups *g)
 
 /* ---- The choice ------------------------------------------------------------------------------ */
 
-static struct outcome outcome_of(struct arena *arena, const struct answer *v, const struct table *t)
+static struct outcome outcome_of(struct arena *arena, const struct answer *a, const struct table *t)
 {
-    struct entrant *entrants = arena_array(arena, v->count, sizeof *entrants);
-    for (uint32_t i = 0; i < v->count; i++) {
-        entrants[i] = v->entrants[i];
-        entrants[i].has_value = t->rows[i].count > 0 || facts_show_no_outage(v, t, i);
+    struct entrant *entrants = arena_array(arena, a->count, sizeof *entrants);
+    for (uint32_t i = 0; i < a->count; i++) {
+        entrants[i] = a->entrants[i];
+        entrants[i].has_value = t->rows[i].count > 0 || facts_show_no_outage(a, t, i);
     }
     struct outcome o = choice_decide(arena, entrants, t);
-    if (v->obstacle == NULL && !v->is_advice)
+    if (a->obstacle == NULL && !a->is_advice)
         return o;
     o.choice = GROUP_NONE;
     o.no_choice = NO_CHOICE_INCOMPARABLE;
-    for (uint32_t i = 0; i < v->count; i++)
+    for (uint32_t i = 0; i < a->count; i++)
         o.standings[i].has_star = o.standings[i].is_open = false;
     return o;
 }
 
-const bool *answer_stars(struct arena *arena, const struct answer *v, const struct table *t)
+const bool *answer_stars(struct arena *arena, const struct answer *a, const struct table *t)
 {
-    const bool decides = strcmp(t->metric->name, v->metric) == 0;
-    const struct outcome o = decides ? v->outcome : outcome_of(arena, v, t);
-    bool *stars = arena_array(arena, v->count, sizeof *stars);
-    for (uint32_t i = 0; i < v->count; i++)
+    const bool decides = strcmp(t->metric->name, a->metric) == 0;
+    const struct outcome o = decides ? a->outcome : outcome_of(arena, a, t);
+    bool *stars = arena_array(arena, a->count, sizeof *stars);
+    for (uint32_t i = 0; i < a->count; i++)
         stars[i] = o.standings[i].has_star && t->rows[i].runs > 0;
     return stars;
 }
 
-void answer_put_choice(struct json *j, const struct answer *v, const char *choice)
+void answer_put_choice(struct json *j, const struct answer *a, const char *choice)
 {
-    const enum no_choice reason = v->count > 0 ? v->outcome.no_choice : NO_CHOICE_INCOMPARABLE;
+    const enum no_choice reason = a->count > 0 ? a->outcome.no_choice : NO_CHOICE_INCOMPARABLE;
     json_text(j, "choice", choice);
     json_text(j, "no_choice", no_choice_keys[reason]);
 }
 
-void answer_put_rate(struct json *j, const struct answer *v, uint32_t group)
+void answer_put_rate(struct json *j, const struct answer *a, uint32_t group)
 {
     static const struct rate unknown;
-    rate_put(j, group < v->count ? &v->facts[group].rate : &unknown,
-             group == v->too_short ? v->example : NULL);
+    rate_put(j, group < a->count ? &a->facts[group].rate : &unknown,
+             group == a->too_short ? a->example : NULL);
 }
 
 static const struct metric_info *metric_of(const char *name)
@@ -154,12 +154,12 @@ static const struct metric_info *metric_of(const char *name)
 
 static bool read_failover(const struct deciding *d)
 {
-    struct answer *v = d->answer;
+    struct answer *a = d->answer;
     struct table t = {0};
-    const bool read = answer_table(d->database, v, metric_of("failover_time.p50"), &t, d->failure);
-    const struct table_row *row = read ? &t.rows[v->outcome.choice] : NULL;
+    const bool read = answer_table(d->database, a, metric_of("failover_time.p50"), &t, d->failure);
+    const struct table_row *row = read ? &t.rows[a->outcome.choice] : NULL;
     if (read && row->count > 0)
-        v->failover = arena_format(d->arena, "%s", table_value_text(&t, row).text);
+        a->failover = arena_format(d->arena, "%s", table_value_text(&t, row).text);
     table_free(&t);
     return read;
 }
@@ -193,29 +193,29 @@ static const char *why_command_of(const struct deciding *d)
 
 static bool decide(const struct deciding *d, const struct table *t, const char *missing)
 {
-    struct answer *v = d->answer;
-    v->obstacle = obstacle_of(d, t, missing);
-    const struct rate_reading rates = {d->database, d->groups, d->all, d->arena, v, d->failure};
-    const bool can_choose = v->obstacle == NULL && !v->is_advice;
+    struct answer *a = d->answer;
+    a->obstacle = obstacle_of(d, t, missing);
+    const struct rate_reading rates = {d->database, d->groups, d->all, d->arena, a, d->failure};
+    const bool can_choose = a->obstacle == NULL && !a->is_advice;
     if (can_choose && !rates_judge(&rates, t))
         return false;
-    v->outcome = outcome_of(d->arena, v, t);
+    a->outcome = outcome_of(d->arena, a, t);
     if (can_choose && !rates_follow_choice(&rates))
         return false;
-    facts_rank(v, t);
-    if (v->is_advice)
+    facts_rank(a, t);
+    if (a->is_advice)
         return true;
     if (missing == NULL)
         arrange(d);
-    for (uint32_t i = 0; i < v->count; i++)
-        v->needs_runs[i] |= v->outcome.standings[i].is_open;
-    if (v->outcome.choice != GROUP_NONE && !read_failover(d))
+    for (uint32_t i = 0; i < a->count; i++)
+        a->needs_runs[i] |= a->outcome.standings[i].is_open;
+    if (a->outcome.choice != GROUP_NONE && !read_failover(d))
         return false;
-    sentences_answer(d->arena, d->groups, d->all, t, v);
-    v->why_command = why_command_of(d);
-    if (v->obstacle == NULL && v->outcome.condition_count > 1)
-        v->headlines = headlines_find(d->arena, v);
-    notes_add(d->arena, d->groups, d->all, d->question->metric != NULL, v);
+    sentences_answer(d->arena, d->groups, d->all, t, a);
+    a->why_command = why_command_of(d);
+    if (a->obstacle == NULL && a->outcome.condition_count > 1)
+        a->headlines = headlines_find(d->arena, a);
+    notes_add(d->arena, d->groups, d->all, d->question->metric != NULL, a);
     return true;
 }
 
@@ -241,17 +241,17 @@ static const char *headline_of_advice(const struct deciding *d, uint32_t *choice
  * answer stays without a text if there is none, or if the user looks only at other variants. */
 static bool read_advice(const struct deciding *d, uint32_t *choice)
 {
-    struct answer *v = d->answer;
+    struct answer *a = d->answer;
     struct stored_advice advice;
     if (!stored_advice_read(d->database, d->arena, &advice, d->failure))
         return false;
     uint32_t named = group_named(d->groups, advice.choice);
     if (advice.sentence == NULL || (advice.choice != NULL && named == GROUP_NONE))
         return true;
-    v->text = v->sentence = advice.sentence;
-    v->is_advice = true;
+    a->text = a->sentence = advice.sentence;
+    a->is_advice = true;
     const char *headline = headline_of_advice(d, &named, advice.choice);
-    v->advice_headline = advice.headline != NULL ? advice.headline : headline;
+    a->advice_headline = advice.headline != NULL ? advice.headline : headline;
     *choice = named;
     return true;
 }
@@ -259,31 +259,31 @@ static bool read_advice(const struct deciding *d, uint32_t *choice)
 /* Messages decide only in a study of one election, which has no outages by design. */
 static const char *deciding_metric(const struct deciding *d)
 {
-    const struct answer *v = d->answer;
+    const struct answer *a = d->answer;
     if (d->question->metric != NULL)
         return metric_of(d->question->metric)->name;
-    return v->study.kind == STUDY_OF_ELECTION ? v->study.costs.texts[0] : v->outage_metric;
+    return a->study.kind == STUDY_OF_ELECTION ? a->study.costs.texts[0] : a->outage_metric;
 }
 
 bool answer_judge(struct database *database, const struct run_groups *groups,
                   const struct contenders *all, const struct answer_question *q,
-                  struct arena *arena, struct answer *v, struct failure *failure)
+                  struct arena *arena, struct answer *a, struct failure *failure)
 {
-    const struct deciding d = {database, groups, q, all, arena, v, failure};
-    *v = (struct answer){groups->count, .outcome.choice = GROUP_NONE, .too_short = GROUP_NONE};
+    const struct deciding d = {database, groups, q, all, arena, a, failure};
+    *a = (struct answer){groups->count, .outcome.choice = GROUP_NONE, .too_short = GROUP_NONE};
     if (groups->count == 0) {
-        v->text = v->sentence = "No choice: the database has no runs.";
+        a->text = a->sentence = "No choice: the database has no runs.";
         return true;
     }
     if (!checks_read(database, groups, all, (struct check_rules){.is_shard = q->is_shard}, arena,
-                     &v->checks, failure)
-        || !early_ends_read(database, groups, arena, &v->ends, failure))
+                     &a->checks, failure)
+        || !early_ends_read(database, groups, arena, &a->ends, failure))
         return false;
-    facts_gather(arena, all, v);
-    v->outage_metric = facts_outage_metric(v, groups->count);
-    v->metric = deciding_metric(&d);
-    v->factors = factors_assign(groups, all, &(struct view){0}, arena);
-    entrants_gather(arena, groups, all, v);
+    facts_gather(arena, all, a);
+    a->outage_metric = facts_outage_metric(a, groups->count);
+    a->metric = deciding_metric(&d);
+    a->factors = factors_assign(groups, all, &(struct view){0}, arena);
+    entrants_gather(arena, groups, all, a);
 
     uint32_t advised = GROUP_NONE;
     const char *missing = NULL;
@@ -291,65 +291,65 @@ bool answer_judge(struct database *database, const struct run_groups *groups,
     const bool takes_advice = q->metric == NULL && all->doubt == NULL;
     bool good = !takes_advice || read_advice(&d, &advised);
     good = good && (q->is_shard || missing_runs_read(database, arena, &missing, failure));
-    good = good && answer_table(database, v, metric_of(v->metric), &table, failure)
+    good = good && answer_table(database, a, metric_of(a->metric), &table, failure)
            && decide(&d, &table, missing);
     table_free(&table);
     if (advised != GROUP_NONE) {
-        v->outcome.choice = advised;
-        v->outcome.no_choice = CHOICE_MADE;
+        a->outcome.choice = advised;
+        a->outcome.no_choice = CHOICE_MADE;
     }
     /* The view applies only now, so that it cannot change the answer. */
-    v->interval = q->view.interval;
+    a->interval = q->view.interval;
     if (good && (q->view.series != NULL || q->view.x != NULL)) {
-        v->factors = factors_assign(groups, all, &q->view, arena);
+        a->factors = factors_assign(groups, all, &q->view, arena);
         arrange(&d);
         const bool may_lack_values = q->is_shard || missing != NULL;
-        good = may_lack_values || factors_check(&v->factors, &q->view, failure);
+        good = may_lack_values || factors_check(&a->factors, &q->view, failure);
     }
     return good;
 }
 
 bool answer_read(struct database *database, const struct run_groups *groups,
-                 const struct answer_question *q, struct arena *arena, struct answer *v,
+                 const struct answer_question *q, struct arena *arena, struct answer *a,
                  struct failure *failure)
 {
     struct contenders all = {0};
-    *v = (struct answer){.outcome.choice = GROUP_NONE};
+    *a = (struct answer){.outcome.choice = GROUP_NONE};
     const bool good = (groups->count == 0 || contenders_read(database, groups, &all, failure))
-                      && answer_judge(database, groups, &all, q, arena, v, failure);
+                      && answer_judge(database, groups, &all, q, arena, a, failure);
     contenders_free(&all);
     return good;
 }
 
 bool answer_title(struct database *database, const struct run_groups *groups,
-                  const struct contenders *all, const struct answer *v, const struct naming *naming,
+                  const struct contenders *all, const struct answer *a, const struct naming *naming,
                   struct arena *arena, struct answer_title *title, struct failure *failure)
 {
     sim_assert(groups->count > 1);
-    if (v->is_advice) {
-        *title = (struct answer_title){.text = arena_format(arena, "%s", v->advice_headline)};
+    if (a->is_advice) {
+        *title = (struct answer_title){.text = arena_format(arena, "%s", a->advice_headline)};
         return true;
     }
     struct table table = {};
-    const bool read = answer_table(database, v, metric_of(v->metric), &table, failure);
+    const bool read = answer_table(database, a, metric_of(a->metric), &table, failure);
     if (read)
-        *title = sentences_title(arena, groups, all, &table, v, naming);
+        *title = sentences_title(arena, groups, all, &table, a, naming);
     table_free(&table);
     return read;
 }
 
-bool answer_table(struct database *database, const struct answer *v,
+bool answer_table(struct database *database, const struct answer *a,
                   const struct metric_info *metric, struct table *t, struct failure *failure)
 {
-    const bool read = table_read(database, metric, &v->ends.complete, t, failure);
+    const bool read = table_read(database, metric, &a->ends.complete, t, failure);
     if (read)
-        table_set_intervals(t, v->interval);
+        table_set_intervals(t, a->interval);
     const bool of_writes = metric_has_family(metric, FAMILY_WRITE_OUTAGE)
                            && metric_has_statistic(metric, STATISTIC_OF_SAMPLES);
     for (size_t i = 0; read && of_writes && i < t->count; i++) {
         /* Earlier versions did not store that a write outage was open. It begins a little before
          * or after the outage of the leader. */
-        const struct problems *h = &v->problems[i];
+        const struct problems *h = &a->problems[i];
         const double remaining
             = fmax(defect_stays_down(h) ? h->of[PROBLEM_STAYS_DOWN].remaining : 0,
                    h->of[PROBLEM_OUTAGE].remaining);

@@ -138,57 +138,57 @@ static enum open_transport open_transport_of(const struct traits *t)
 }
 
 /* In a study of one election, no leader is lost, so neither timeouts nor guards matter. */
-static struct entrant entrant_of(const struct answer *v, const struct contenders *all,
+static struct entrant entrant_of(const struct answer *a, const struct contenders *all,
                                  uint32_t group)
 {
     const struct contender *c = &all->all[group];
     const struct traits *t = &c->traits;
-    const bool has_failovers = v->study.kind != STUDY_OF_ELECTION;
+    const bool has_failovers = a->study.kind != STUDY_OF_ELECTION;
     /* A note leaves the goals untested. The variant stays in, or else a worse one would win. */
     const bool has_note = configuration_note_exists(&c->untested.configuration);
-    const bool misses_goal = marks_runs(v, group, FAILURE_MISSED_GOAL) > 0
-                             || (marks_runs(v, group, FAILURE_OPEN_GOAL) > 0 && !has_note);
-    const bool lacks_spare = has_failovers && v->facts[group].defect == DEFECT_NO_SPARE
+    const bool misses_goal = marks_runs(a, group, FAILURE_MISSED_GOAL) > 0
+                             || (marks_runs(a, group, FAILURE_OPEN_GOAL) > 0 && !has_note);
+    const bool lacks_spare = has_failovers && a->facts[group].defect == DEFECT_NO_SPARE
                              && (all->had_crash || all->had_partition);
-    const bool never_led = c->sums.never_led > 0 || v->facts[group].defect == DEFECT_NO_LEADER;
+    const bool never_led = c->sums.never_led > 0 || a->facts[group].defect == DEFECT_NO_LEADER;
     const bool needs_guard = has_failovers && t->guard == GUARD_NONE;
-    return (struct entrant){.timeout = has_failovers ? v->facts[group].timeout : 0,
+    return (struct entrant){.timeout = has_failovers ? a->facts[group].timeout : 0,
                             .longest_timeout = t->election_timeout,
-                            .missed = has_failovers ? missed_share(c, &v->facts[group]) : 0,
-                            .is_unsafe = marks_have_sign(v, group, SIGN_UNSAFE),
+                            .missed = has_failovers ? missed_share(c, &a->facts[group]) : 0,
+                            .is_unsafe = marks_have_sign(a, group, SIGN_UNSAFE),
                             .misses_goal = misses_goal,
                             .lacks_spare = lacks_spare,
                             .stays_down
                             = never_led || problems_have(&c->problems, PROBLEM_STAYS_DOWN),
                             .has_storms = c->sums.storms.runs > 0,
-                            .is_idle = v->study.kind == STUDY_OF_MESSAGES && t->is_calm,
+                            .is_idle = a->study.kind == STUDY_OF_MESSAGES && t->is_calm,
                             .keeps_leader = !problems_have(&c->problems, PROBLEM_LEADER_CHANGES),
-                            .fails_over_late = v->facts[group].defect == DEFECT_NO_FAILOVER,
+                            .fails_over_late = a->facts[group].defect == DEFECT_NO_FAILOVER,
                             .needs_guard = needs_guard,
                             .writes = t->writes,
                             .may_share_terms = has_failovers && !t->unique_terms,
                             .was_isolated = c->was_isolated,
                             .was_paused = c->was_paused,
-                            .loses_writes = marks_runs(v, group, FAILURE_LOST_WRITES) > 0,
-                            .counts_lost_writes = v->facts[group].counts_lost_writes,
+                            .loses_writes = marks_runs(a, group, FAILURE_LOST_WRITES) > 0,
+                            .counts_lost_writes = a->facts[group].counts_lost_writes,
                             .has_note = has_note,
                             .is_spared = t->is_spared,
                             .transport = open_transport_of(t)};
 }
 
 void entrants_gather(struct arena *arena, const struct run_groups *groups,
-                     const struct contenders *all, struct answer *v)
+                     const struct contenders *all, struct answer *a)
 {
     struct entrant *entrants = arena_array(arena, groups->count, sizeof *entrants);
-    struct sorting s = {groups, all->all, .factors = &v->factors};
-    const bool has_timeouts = v->study.kind != STUDY_OF_ELECTION;
+    struct sorting s = {groups, all->all, .factors = &a->factors};
+    const bool has_timeouts = a->study.kind != STUDY_OF_ELECTION;
     s.timeout = has_timeouts ? find_timeout(s) : NULL;
     if (has_timeouts && s.timeout == NULL)
         s.is_named_timeout = find_named_timeouts(arena, &s);
-    v->timeout_key = s.timeout != NULL ? s.timeout->key : NULL;
+    a->timeout_key = s.timeout != NULL ? s.timeout->key : NULL;
     for (uint32_t i = 0; i < groups->count; i++) {
         struct entrant *e = &entrants[i];
-        *e = entrant_of(v, all, i);
+        *e = entrant_of(a, all, i);
         /* Likeness is not transitive, so a group joins the set of the first one that is like it. */
         e->condition = e->variant = e->family = i;
         e->condition = entrants[first_like(&s, i, share_condition)].condition;
@@ -197,5 +197,5 @@ void entrants_gather(struct arena *arena, const struct run_groups *groups,
         e->algorithm = first_like(&s, i, share_algorithm);
         e->design = s.is_named_timeout != NULL ? first_like(&s, i, share_design) : e->family;
     }
-    v->entrants = entrants;
+    a->entrants = entrants;
 }

@@ -56,10 +56,10 @@ static struct variant_facts facts_of(const struct contender *c)
 }
 
 /* Different timeouts can decide more than the algorithms do. */
-static bool hides_timeouts(const struct answer *v, const struct contenders *all)
+static bool hides_timeouts(const struct answer *a, const struct contenders *all)
 {
     const bool uses_failure_timeout = all_have_failure_timeout(all);
-    const struct variant_facts *facts = v->facts;
+    const struct variant_facts *facts = a->facts;
     const char *key = uses_failure_timeout ? "failure_timeout=" : "timeout=";
     bool differ = false, are_named = uses_failure_timeout || !all->differ_in_algorithm;
     for (size_t i = 0; i < all->count; i++) {
@@ -69,15 +69,15 @@ static bool hides_timeouts(const struct answer *v, const struct contenders *all)
     return differ && !are_named;
 }
 
-static void sum_up_facts(struct answer *v, size_t count)
+static void sum_up_facts(struct answer *a, size_t count)
 {
     bool loses_writes = false, all_count_losses = true;
     for (size_t i = 0; i < count; i++) {
-        const bool loses = problems_have(&v->problems[i], PROBLEM_LOST_WRITES);
+        const bool loses = problems_have(&a->problems[i], PROBLEM_LOST_WRITES);
         loses_writes |= loses;
-        all_count_losses &= loses || v->facts[i].counts_lost_writes;
+        all_count_losses &= loses || a->facts[i].counts_lost_writes;
     }
-    v->measures_losses_unequally = loses_writes && !all_count_losses;
+    a->measures_losses_unequally = loses_writes && !all_count_losses;
 }
 
 /* Downtime hides writes that fail under a usable leader, as with a stalled disk. */
@@ -108,37 +108,38 @@ static bool shows_late_writes(const struct variant_facts *facts, size_t count, s
     return false;
 }
 
-void facts_gather(struct arena *arena, const struct contenders *all, struct answer *v)
+void facts_gather(struct arena *arena, const struct contenders *all, struct answer *a)
 {
     const size_t count = all->count;
     struct problems *problems = arena_array(arena, count, sizeof *problems);
     struct problem_sums *sums = arena_array(arena, count, sizeof *sums);
     struct variant_facts *facts = arena_array(arena, count, sizeof *facts);
-    v->needs_runs = arena_array(arena, count, sizeof *v->needs_runs);
+    a->needs_runs = arena_array(arena, count, sizeof *a->needs_runs);
     for (size_t i = 0; i < count; i++) {
         const struct contender *c = &all->all[i];
-        v->needs_runs[i] = v->checks.results[i] != CHECK_FAILED
-                           && objectives_need_runs(&v->checks.objectives[i]);
+        a->needs_runs[i] = a->checks.results[i] != CHECK_FAILED
+                           && objectives_need_runs(&a->checks.objectives[i]);
         problems[i] = c->problems;
         sums[i] = c->sums;
         facts[i] = facts_of(c);
-        facts[i].rate = v->checks.objectives[i].rate;
+        facts[i].rate = a->checks.objectives[i].rate;
     }
     for (size_t i = 0; i < count; i++)
         facts[i].shows_late_writes = shows_late_writes(facts, count, i);
-    v->shows_write_outage = facts_prefer_write_outage(all);
-    v->problems = problems;
-    v->sums = sums;
-    v->facts = facts;
-    v->study = all->study;
-    v->hides_timeouts
-        = v->study.kind != STUDY_OF_ELECTION && all->doubt == NULL && hides_timeouts(v, all);
-    sum_up_facts(v, count);
+    a->shows_write_outage = facts_prefer_write_outage(all);
+    a->problems = problems;
+    a->sums = sums;
+    a->facts = facts;
+    a->study = all->study;
+    a->hides_timeouts
+        = a->study.kind != STUDY_OF_ELECTION && all->doubt == NULL && hides_timeouts(a, all);
+    sum_up_facts(a, count);
 }
 
-static bool ranks_before(const struct answer *v, const struct table *t, uint32_t a, uint32_t b)
+static bool ranks_before(const struct answer *answer, const struct table *t, uint32_t a, uint32_t b)
 {
-    const enum exclusion of_a = v->outcome.standings[a].out, of_b = v->outcome.standings[b].out;
+    const enum exclusion of_a = answer->outcome.standings[a].out,
+                         of_b = answer->outcome.standings[b].out;
     const double x = t->rows[a].estimate, y = t->rows[b].estimate;
     if (of_a != of_b)
         return of_a < of_b;
@@ -147,72 +148,72 @@ static bool ranks_before(const struct answer *v, const struct table *t, uint32_t
     return a < b;
 }
 
-void facts_rank(struct answer *v, const struct table *t)
+void facts_rank(struct answer *a, const struct table *t)
 {
-    for (uint32_t i = 0; i < v->count; i++)
+    for (uint32_t i = 0; i < a->count; i++)
         for (uint32_t k = 0; k < i; k++)
-            v->facts[ranks_before(v, t, k, i) ? i : k].rank++;
+            a->facts[ranks_before(a, t, k, i) ? i : k].rank++;
 }
 
-bool facts_show_no_outage(const struct answer *v, const struct table *t, uint32_t group)
+bool facts_show_no_outage(const struct answer *a, const struct table *t, uint32_t group)
 {
     const bool lacks_value = t->rows[group].runs > 0 && t->rows[group].count == 0;
     const bool is_observed
-        = v->problems[group].of_writes || !metric_has_flag(t->metric, METRIC_OF_WRITES);
+        = a->problems[group].of_writes || !metric_has_flag(t->metric, METRIC_OF_WRITES);
     const bool had_leader
-        = v->sums[group].never_led == 0 && v->facts[group].defect != DEFECT_NO_LEADER;
+        = a->sums[group].never_led == 0 && a->facts[group].defect != DEFECT_NO_LEADER;
     return metric_is_outage(t->metric) && lacks_value && is_observed && had_leader;
 }
 
-uint64_t answer_runs_without_effect(const struct answer *v, const struct run_groups *groups,
+uint64_t answer_runs_without_effect(const struct answer *a, const struct run_groups *groups,
                                     uint32_t group)
 {
-    const struct variant_facts *facts = &v->facts[group];
+    const struct variant_facts *facts = &a->facts[group];
     const uint64_t runs = groups->groups[group].runs;
     if (facts->ended_early == runs)
         return 0;
     return facts->idle_runs > facts->missed ? facts->idle_runs : facts->missed;
 }
 
-bool answer_lacks_downtime(const struct answer *v, uint32_t count)
+bool answer_lacks_downtime(const struct answer *a, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
-        if (problem_sums_lack_downtime(&v->sums[i]))
+        if (problem_sums_lack_downtime(&a->sums[i]))
             return true;
     return false;
 }
 
-bool answer_has_old_runs(const struct answer *v, uint32_t count)
+bool answer_has_old_runs(const struct answer *a, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
-        if (v->sums[i].runs == 0)
+        if (a->sums[i].runs == 0)
             return true;
     return false;
 }
 
-const char *facts_outage_metric(const struct answer *v, uint32_t count)
+const char *facts_outage_metric(const struct answer *a, uint32_t count)
 {
-    if (answer_has_old_runs(v, count))
+    if (answer_has_old_runs(a, count))
         return "availability";
-    return v->shows_write_outage ? "write_outage.total" : "downtime.total";
+    return a->shows_write_outage ? "write_outage.total" : "downtime.total";
 }
 
-bool answer_hides_lost_writes(const struct answer *v, uint32_t count, uint32_t group)
+bool answer_hides_lost_writes(const struct answer *a, uint32_t count, uint32_t group)
 {
-    if (v->facts[group].counts_lost_writes
-        || problems_have(&v->problems[group], PROBLEM_LOST_WRITES))
+    if (a->facts[group].counts_lost_writes
+        || problems_have(&a->problems[group], PROBLEM_LOST_WRITES))
         return false;
     for (uint32_t i = 0; i < count; i++)
-        if (v->facts[i].conditions == v->facts[group].conditions
-            && problems_have(&v->problems[i], PROBLEM_LOST_WRITES))
+        if (a->facts[i].conditions == a->facts[group].conditions
+            && problems_have(&a->problems[i], PROBLEM_LOST_WRITES))
             return true;
     return false;
 }
 
-struct text_list answer_costs(const struct answer *v)
+struct text_list answer_costs(const struct answer *a)
 {
-    const bool is_of_failures = v->study.kind == STUDY_OF_MESSAGES && curves_are_named(&v->grid);
+    const bool is_of_failures = a->study.kind == STUDY_OF_MESSAGES && curves_are_named(&a->grid);
     if (is_of_failures)
         return (struct text_list){0};
-    return v->study.costs;
+    return a->study.costs;
 }

@@ -11,11 +11,11 @@ void facts_rank(struct answer *answer, const struct table *table);
 
 /* Whether the group's row of the table has no value only because its runs had no outage. Runs
  * without a leader have none either, and so do runs without a workload for write outages. */
-bool facts_show_no_outage(const struct answer *v, const struct table *table, uint32_t group);
+bool facts_show_no_outage(const struct answer *a, const struct table *table, uint32_t group);
 
 /* Whether the write outage says more than the downtime. */
 bool facts_prefer_write_outage(const struct contenders *all);
 /* The value of answer.outage_metric. */
-const char *facts_outage_metric(const struct answer *v, uint32_t count);
+const char *facts_outage_metric(const struct answer *a, uint32_t count);
 
 #endif

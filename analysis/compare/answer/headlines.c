@@ -252,37 +252,37 @@ static struct headline line_of(const struct grid_cells *g, const char *label, co
     return line;
 }
 
-static const char *no_split_brain(const struct answer *v, uint32_t count)
+static const char *no_split_brain(const struct answer *a, uint32_t count)
 {
     uint32_t hidden = 0;
     for (uint32_t i = 0; i < count; i++)
-        hidden += v->sums[i].hides_split_brain;
+        hidden += a->sums[i].hides_split_brain;
     if (hidden == 0)
         return "none";
     return hidden == count ? "not measured" : "none where measured";
 }
 
 /* Only the title of a plot has a line for a mark without a label. */
-static const char *label_of(struct arena *arena, const struct answer *v, enum failure_mark mark)
+static const char *label_of(struct arena *arena, const struct answer *a, enum failure_mark mark)
 {
     if (mark_words[mark].label != NULL)
         return mark_words[mark].label;
-    const char *words = marks_heading(v, mark);
+    const char *words = marks_heading(a, mark);
     return arena_format(arena, "%c%s", toupper((unsigned char) *words), words + 1);
 }
 
-static struct headline failure_line(const struct grid_cells *g, const struct answer *v,
+static struct headline failure_line(const struct grid_cells *g, const struct answer *a,
                                     enum failure_mark mark)
 {
     bool *marked = arena_array(g->arena, g->count, sizeof *marked);
     for (uint32_t i = 0; i < g->count; i++)
-        marked[i] = marks_runs(v, i, mark) > 0;
-    struct headline line = line_of(g, label_of(g->arena, v, mark), marked);
+        marked[i] = marks_runs(a, i, mark) > 0;
+    struct headline line = line_of(g, label_of(g->arena, a, mark), marked);
     line.is_failure = line.count > 0;
-    if (mark == FAILURE_LOST_WRITES && v->measures_losses_unequally)
+    if (mark == FAILURE_LOST_WRITES && a->measures_losses_unequally)
         line.label = "Lost writes, where measured";
     if (mark == FAILURE_SPLIT_BRAIN && line.count == 0)
-        line.entries[line.count++] = no_split_brain(v, g->count);
+        line.entries[line.count++] = no_split_brain(a, g->count);
     return line;
 }
 
@@ -292,11 +292,11 @@ static bool is_condition_of(const struct factor *factor, const struct factor *al
 }
 
 /* `also` counts as a condition, and can be NULL. The result borrows from the answer. */
-static struct grid_cells cells_of(struct arena *arena, const struct answer *v,
+static struct grid_cells cells_of(struct arena *arena, const struct answer *a,
                                   const struct factor *also)
 {
-    const struct factors *factors = &v->factors;
-    const uint32_t count = v->count;
+    const struct factors *factors = &a->factors;
+    const uint32_t count = a->count;
     struct grid_cells g
         = {arena, count, *factors, .variant_of = arena_array(arena, count, sizeof *g.variant_of)};
     const struct factor *x = factors_first(factors, FACTOR_X);
@@ -317,29 +317,29 @@ static struct grid_cells cells_of(struct arena *arena, const struct answer *v,
     return g;
 }
 
-const char *headlines_of_stars(struct arena *arena, const struct answer *v,
+const char *headlines_of_stars(struct arena *arena, const struct answer *a,
                                const struct naming *naming)
 {
-    struct grid_cells g = cells_of(arena, v, NULL);
+    struct grid_cells g = cells_of(arena, a, NULL);
     g.naming = naming;
     bool *stars = arena_array(arena, g.count, sizeof *stars);
     for (uint32_t i = 0; i < g.count; i++)
-        stars[i] = v->outcome.standings[i].has_star;
+        stars[i] = a->outcome.standings[i].has_star;
     const struct headline line = line_of(&g, NULL, stars);
     return line.count > 0 ? headline_joined(arena, &line) : NULL;
 }
 
-struct headlines headlines_find(struct arena *arena, const struct answer *v)
+struct headlines headlines_find(struct arena *arena, const struct answer *a)
 {
-    const struct grid_cells g = cells_of(arena, v, factors_find(&v->factors, v->timeout_key));
+    const struct grid_cells g = cells_of(arena, a, factors_find(&a->factors, a->timeout_key));
     struct headlines lines = {.count = 0};
     bool is_needed = false;
     for (uint32_t i = 0; i < g.count; i++)
-        is_needed |= v->outcome.standings[i].has_star;
+        is_needed |= a->outcome.standings[i].has_star;
     for (enum failure_mark mark = 0; g.condition_count > 0 && mark < FAILURE_MARK_COUNT; mark++) {
         if (mark_words[mark].label == NULL)
             continue;
-        const struct headline line = failure_line(&g, v, mark);
+        const struct headline line = failure_line(&g, a, mark);
         is_needed |= line.is_failure;
         if (line.count > 0)
             lines.all[lines.count++] = line;
@@ -355,23 +355,23 @@ static const char *title_of(struct arena *arena, const struct headline *line)
     return text;
 }
 
-static bool shows_any_rate(const struct answer *v)
+static bool shows_any_rate(const struct answer *a)
 {
-    for (uint32_t i = 0; i < v->count; i++)
-        if (v->facts[i].shows_rate)
+    for (uint32_t i = 0; i < a->count; i++)
+        if (a->facts[i].shows_rate)
             return true;
     return false;
 }
 
 /* Short runs miss a rate that is far too high, so counts must not stand beside estimates. NULL if
  * no estimate is too high. */
-static const char *rates_sentence(const struct grid_cells *g, const struct answer *v)
+static const char *rates_sentence(const struct grid_cells *g, const struct answer *a)
 {
     bool *is_high = arena_array(g->arena, g->count, sizeof *is_high);
     bool *is_unknown = arena_array(g->arena, g->count, sizeof *is_unknown);
     for (uint32_t i = 0; i < g->count; i++) {
-        is_unknown[i] = !v->facts[i].shows_rate;
-        is_high[i] = !is_unknown[i] && marks_runs(v, i, FAILURE_FALSE_FAILOVERS) > 0;
+        is_unknown[i] = !a->facts[i].shows_rate;
+        is_high[i] = !is_unknown[i] && marks_runs(a, i, FAILURE_FALSE_FAILOVERS) > 0;
     }
     const struct headline high = line_of(g, "Too many false failovers", is_high);
     const struct headline unknown = line_of(g, NULL, is_unknown);
@@ -384,32 +384,32 @@ static const char *rates_sentence(const struct grid_cells *g, const struct answe
 }
 
 /* NULL if no cell has the failure. */
-static const char *failure_sentence(const struct grid_cells *g, const struct answer *v,
+static const char *failure_sentence(const struct grid_cells *g, const struct answer *a,
                                     enum failure_mark mark)
 {
-    if (mark == FAILURE_FALSE_FAILOVERS && shows_any_rate(v))
-        return rates_sentence(g, v);
-    const struct headline line = failure_line(g, v, mark);
+    if (mark == FAILURE_FALSE_FAILOVERS && shows_any_rate(a))
+        return rates_sentence(g, a);
+    const struct headline line = failure_line(g, a, mark);
     return line.is_failure ? title_of(g->arena, &line) : NULL;
 }
 
-const char *headlines_title(struct arena *arena, const struct answer *v,
+const char *headlines_title(struct arena *arena, const struct answer *a,
                             const struct naming *naming)
 {
-    struct grid_cells g = cells_of(arena, v, factors_find(&v->factors, v->timeout_key));
+    struct grid_cells g = cells_of(arena, a, factors_find(&a->factors, a->timeout_key));
     g.naming = naming;
     struct grid_cells brief = g;
     brief.is_brief = true;
     const char *title = NULL;
     for (enum failure_mark mark = 0; g.condition_count > 0 && mark < FAILURE_MARK_COUNT; mark++) {
-        const char *text = failure_sentence(&g, v, mark);
+        const char *text = failure_sentence(&g, a, mark);
         /* Only the worst problem has a panel, but an unsafe one is also named at its data. */
         if (text == NULL || (title != NULL && mark_words[mark].sign != SIGN_UNSAFE))
             continue;
         const char *before = title != NULL ? arena_format(arena, "%s.\n", title) : "";
         const bool names_variants = g.variant_count > 1; /* or the brief form would name nothing */
         if (names_variants && strlen(before) + strlen(text) > TITLE_BYTES)
-            text = failure_sentence(&brief, v, mark);
+            text = failure_sentence(&brief, a, mark);
         if (title != NULL && strlen(before) + strlen(text) > TITLE_BYTES)
             break;
         title = arena_format(arena, "%s%s", before, text);

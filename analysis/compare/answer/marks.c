@@ -22,14 +22,14 @@ const struct mark_words mark_words[FAILURE_MARK_COUNT] = {
     [FAILURE_FLAPPING] = {NULL, "flapping", "flapping", SIGN_UNSTABLE},
 };
 
-static bool is_of_rates(const struct answer *v, enum failure_mark mark)
+static bool is_of_rates(const struct answer *a, enum failure_mark mark)
 {
-    return mark == FAILURE_FALSE_FAILOVERS && v->has_rates;
+    return mark == FAILURE_FALSE_FAILOVERS && a->has_rates;
 }
 
-const char *marks_heading(const struct answer *v, enum failure_mark mark)
+const char *marks_heading(const struct answer *a, enum failure_mark mark)
 {
-    return is_of_rates(v, mark) ? "too many " LABEL_FALSE_FAILOVERS : mark_words[mark].heading;
+    return is_of_rates(a, mark) ? "too many " LABEL_FALSE_FAILOVERS : mark_words[mark].heading;
 }
 
 static uint64_t larger(uint64_t a, uint64_t b)
@@ -37,33 +37,33 @@ static uint64_t larger(uint64_t a, uint64_t b)
     return a > b ? a : b;
 }
 
-static uint64_t runs_missing_goal(const struct answer *v, uint32_t group)
+static uint64_t runs_missing_goal(const struct answer *a, uint32_t group)
 {
-    const struct checked_variant *own = &v->checks.variants[group];
+    const struct checked_variant *own = &a->checks.variants[group];
     uint64_t runs = 0;
     for (size_t i = 0; i < own->ledger->goal_count; i++) {
         const struct checked_goal *goal = &own->goals[i];
         if (goal->result == CHECK_FAILED)
             runs = larger(runs, checked_goal_blames_runs(goal) && goal->tally.failed > 0
                                     ? goal->tally.failed
-                                    : v->problems[group].runs);
+                                    : a->problems[group].runs);
     }
-    return objectives_worst(&v->checks.objectives[group]) == OBJECTIVE_FAIL
-               ? v->problems[group].runs
+    return objectives_worst(&a->checks.objectives[group]) == OBJECTIVE_FAIL
+               ? a->problems[group].runs
                : runs;
 }
 
-static bool has_open_goal(const struct answer *v, uint32_t group)
+static bool has_open_goal(const struct answer *a, uint32_t group)
 {
-    const struct checked_variant *own = &v->checks.variants[group];
-    return own->has_goals && runs_missing_goal(v, group) == 0
-           && (own->is_untested || v->checks.results[group] == CHECK_UNDECIDED);
+    const struct checked_variant *own = &a->checks.variants[group];
+    return own->has_goals && runs_missing_goal(a, group) == 0
+           && (own->is_untested || a->checks.results[group] == CHECK_UNDECIDED);
 }
 
-uint64_t marks_runs(const struct answer *v, uint32_t group, enum failure_mark mark)
+uint64_t marks_runs(const struct answer *a, uint32_t group, enum failure_mark mark)
 {
-    const struct problem *of = v->problems[group].of;
-    const struct variant_facts *facts = &v->facts[group];
+    const struct problem *of = a->problems[group].of;
+    const struct variant_facts *facts = &a->facts[group];
     switch (mark) {
     case FAILURE_VIOLATION:
         return of[PROBLEM_VIOLATION].runs;
@@ -76,17 +76,17 @@ uint64_t marks_runs(const struct answer *v, uint32_t group, enum failure_mark ma
     case FAILURE_STALE_WRITES:
         return facts->stale_runs;
     case FAILURE_LOST_WRITES: /* as in the summary of `run` */
-        return larger(of[PROBLEM_LOST_WRITES].runs, v->sums[group].lost_writes.runs);
+        return larger(of[PROBLEM_LOST_WRITES].runs, a->sums[group].lost_writes.runs);
     case FAILURE_STAYS_DOWN:
-        return defect_stays_down(&v->problems[group]) ? of[PROBLEM_STAYS_DOWN].runs : 0;
+        return defect_stays_down(&a->problems[group]) ? of[PROBLEM_STAYS_DOWN].runs : 0;
     case FAILURE_UNSTABLE:
-        return problems_are_unstable(&v->problems[group]) ? of[PROBLEM_STAYS_DOWN].runs : 0;
+        return problems_are_unstable(&a->problems[group]) ? of[PROBLEM_STAYS_DOWN].runs : 0;
     case FAILURE_STORMS:
-        return v->sums[group].storms.runs;
+        return a->sums[group].storms.runs;
     case FAILURE_MISSED_GOAL:
-        return runs_missing_goal(v, group);
+        return runs_missing_goal(a, group);
     case FAILURE_OPEN_GOAL:
-        return has_open_goal(v, group) ? v->problems[group].runs : 0;
+        return has_open_goal(a, group) ? a->problems[group].runs : 0;
     case FAILURE_FALSE_FAILOVERS:
         return facts->false_failover_runs;
     case FAILURE_FLAPPING:
@@ -97,40 +97,40 @@ uint64_t marks_runs(const struct answer *v, uint32_t group, enum failure_mark ma
     sim_unreachable();
 }
 
-enum failure_mark marks_worst(const struct answer *v, uint32_t group)
+enum failure_mark marks_worst(const struct answer *a, uint32_t group)
 {
     enum failure_mark mark = 0;
-    while (mark < FAILURE_MARK_COUNT && marks_runs(v, group, mark) == 0)
+    while (mark < FAILURE_MARK_COUNT && marks_runs(a, group, mark) == 0)
         mark++;
     return mark;
 }
 
-bool marks_have_sign(const struct answer *v, uint32_t group, char sign)
+bool marks_have_sign(const struct answer *a, uint32_t group, char sign)
 {
-    const enum failure_mark mark = marks_worst(v, group);
+    const enum failure_mark mark = marks_worst(a, group);
     return mark < FAILURE_MARK_COUNT && mark_words[mark].sign == sign;
 }
 
 /* A safe run at one timeout does not make a variant safe that has split brain at another one.
  * '\0': the group has no sign. */
-static char sign_of(const struct answer *v, uint32_t group)
+static char sign_of(const struct answer *a, uint32_t group)
 {
-    const enum failure_mark mark = marks_worst(v, group);
-    if (v->outcome.standings[group].has_unsafe_timeout)
+    const enum failure_mark mark = marks_worst(a, group);
+    if (a->outcome.standings[group].has_unsafe_timeout)
         return SIGN_UNSAFE;
     return mark < FAILURE_MARK_COUNT ? mark_words[mark].sign : '\0';
 }
 
-const char *marks_signs(struct arena *arena, const struct answer *v, uint32_t group, bool has_star)
+const char *marks_signs(struct arena *arena, const struct answer *a, uint32_t group, bool has_star)
 {
-    const char sign = sign_of(v, group), *star = has_star ? "*" : "";
+    const char sign = sign_of(a, group), *star = has_star ? "*" : "";
     if (sign == '\0')
         return star;
     /* A letter must not join the unit. */
     return arena_format(arena, "%s%s%c", star, sign == SIGN_MISSED ? " " : "", sign);
 }
 
-static const char *list_marks(struct arena *arena, const struct answer *v, char sign,
+static const char *list_marks(struct arena *arena, const struct answer *a, char sign,
                               const bool *among, bool as_nouns)
 {
     const char *nouns[FAILURE_MARK_COUNT] = {};
@@ -138,41 +138,41 @@ static const char *list_marks(struct arena *arena, const struct answer *v, char 
     bool all_have_all = true;
     for (enum failure_mark mark = 0; mark < FAILURE_MARK_COUNT; mark++) {
         bool some_have = false, all_have = true;
-        for (uint32_t i = 0; mark_words[mark].sign == sign && i < v->count; i++) {
-            some_have |= among[i] && marks_runs(v, i, mark) > 0;
-            all_have &= !among[i] || marks_runs(v, i, mark) > 0;
+        for (uint32_t i = 0; mark_words[mark].sign == sign && i < a->count; i++) {
+            some_have |= among[i] && marks_runs(a, i, mark) > 0;
+            all_have &= !among[i] || marks_runs(a, i, mark) > 0;
         }
         if (some_have)
-            nouns[count++] = as_nouns && !is_of_rates(v, mark) ? mark_words[mark].noun
-                                                               : marks_heading(v, mark);
+            nouns[count++] = as_nouns && !is_of_rates(a, mark) ? mark_words[mark].noun
+                                                               : marks_heading(a, mark);
         all_have_all &= all_have || !some_have;
     }
     return join_list(arena, nouns, count, all_have_all ? " and " : " or ");
 }
 
-const char *marks_nouns(struct arena *arena, const struct answer *v, char sign, const bool *among)
+const char *marks_nouns(struct arena *arena, const struct answer *a, char sign, const bool *among)
 {
-    return list_marks(arena, v, sign, among, true);
+    return list_marks(arena, a, sign, among, true);
 }
 
-static bool marks_whole_row(const struct answer *v)
+static bool marks_whole_row(const struct answer *a)
 {
-    for (uint32_t i = 0; i < v->count; i++)
-        if (sign_of(v, i) == SIGN_UNSAFE && !marks_have_sign(v, i, SIGN_UNSAFE))
+    for (uint32_t i = 0; i < a->count; i++)
+        if (sign_of(a, i) == SIGN_UNSAFE && !marks_have_sign(a, i, SIGN_UNSAFE))
             return true;
     return false;
 }
 
-const char *marks_legend(struct arena *arena, const struct answer *v, const char *star)
+const char *marks_legend(struct arena *arena, const struct answer *a, const char *star)
 {
     static const char signs[] = {SIGN_UNSTABLE, SIGN_MISSED, SIGN_UNSAFE};
     const char *legend = star != NULL ? arena_format(arena, "* %s", star) : "";
-    bool *has_sign = arena_array(arena, v->count, sizeof *has_sign);
+    bool *has_sign = arena_array(arena, a->count, sizeof *has_sign);
     for (size_t k = 0; k < sizeof signs; k++) {
-        for (uint32_t i = 0; i < v->count; i++)
-            has_sign[i] = marks_have_sign(v, i, signs[k]) && sign_of(v, i) == signs[k];
-        const char *nouns = list_marks(arena, v, signs[k], has_sign, false);
-        if (signs[k] == SIGN_UNSAFE && marks_whole_row(v))
+        for (uint32_t i = 0; i < a->count; i++)
+            has_sign[i] = marks_have_sign(a, i, signs[k]) && sign_of(a, i) == signs[k];
+        const char *nouns = list_marks(arena, a, signs[k], has_sign, false);
+        if (signs[k] == SIGN_UNSAFE && marks_whole_row(a))
             nouns = arena_format(arena, "%s at this or another timeout", nouns);
         if (*nouns != '\0')
             legend = arena_format(arena, "%s%s%c %s", legend, *legend != '\0' ? ", " : "", signs[k],

@@ -54,33 +54,33 @@ static const char *words_of_many_misses(const struct noting *n, const struct unt
 static void tell_untested(const struct noting *n)
 {
     const struct contenders *c = n->all;
-    struct answer *v = n->answer;
+    struct answer *a = n->answer;
     size_t most = 0, least = 0;
     struct untested sum = {0};
     struct gap *gaps = arena_array(n->arena, c->count, sizeof *gaps);
     for (size_t i = 0; i < c->count; i++) {
         gaps[i] = (struct gap){c->all[i].name, c->all[i].untested};
         untested_add(&sum, &c->all[i].untested);
-        most = v->facts[i].missed > v->facts[most].missed ? i : most;
-        least = v->facts[i].missed < v->facts[least].missed ? i : least;
+        most = a->facts[i].missed > a->facts[most].missed ? i : most;
+        least = a->facts[i].missed < a->facts[least].missed ? i : least;
     }
     const char *words = gaps_words(n->arena, gaps, c->count, GAPS_FIRST);
-    v->untested = *words == '\0' ? NULL : words;
+    a->untested = *words == '\0' ? NULL : words;
     const char *missed = words_of_many_misses(n, &sum);
     if (missed == NULL)
         missed = untested_words(n->arena, &sum, UNTESTED_MISSES);
     if (*missed == '\0') /* a fault with `chance` may have missed in only one variant */
         missed = gaps_words(n->arena, gaps, c->count, UNTESTED_MISSES);
     if (*missed != '\0')
-        v->caveats[CAVEAT_MISSED] = arena_format(
+        a->caveats[CAVEAT_MISSED] = arena_format(
             n->arena, most == least ? "%.*s" : "%.*s Most affected: %s.",
             (int) strcspn(missed, "\n"), missed, n->groups->groups[most].spoken_name);
-    v->caveats[CAVEAT_ENDED_EARLY] = v->ends.words;
+    a->caveats[CAVEAT_ENDED_EARLY] = a->ends.words;
     const unsigned topic = sum.tails.too_short > 0 ? UNTESTED_TOO_SHORT : UNTESTED_LATE;
     const char *tail = gaps_words(n->arena, gaps, c->count, topic);
-    v->caveats[CAVEAT_TAIL] = *tail == '\0' ? NULL : tail;
+    a->caveats[CAVEAT_TAIL] = *tail == '\0' ? NULL : tail;
     const char *configuration = gaps_words(n->arena, gaps, c->count, UNTESTED_CONFIGURATION);
-    v->caveats[CAVEAT_CONFIGURATION] = *configuration == '\0' ? NULL : configuration;
+    a->caveats[CAVEAT_CONFIGURATION] = *configuration == '\0' ? NULL : configuration;
 }
 
 static const char *untested_faults(const struct contenders *c)
@@ -198,9 +198,9 @@ static void tell_hidden(const struct noting *n)
 /* A partition gives such a variant a leader on each side. */
 static bool favours_variant_without_quorum(const struct noting *n)
 {
-    const struct answer *v = n->answer;
+    const struct answer *a = n->answer;
     for (uint32_t i = 0; i < n->groups->count; i++)
-        if (v->outcome.standings[i].has_star && n->all->all[i].traits.needs_nobody)
+        if (a->outcome.standings[i].has_star && n->all->all[i].traits.needs_nobody)
             return true;
     return false;
 }
@@ -222,20 +222,20 @@ static void find_minor(const struct noting *n)
 }
 
 /* These are about failovers and writes, which a study of one election does not have. */
-static void drop_advice(struct answer *v)
+static void drop_advice(struct answer *a)
 {
     static const enum caveat for_operators[]
         = {CAVEAT_UNFAIR, CAVEAT_OTHER_GUARDS, CAVEAT_LATE_WRITES, CAVEAT_LATE_START};
     for (size_t i = 0; i < sizeof for_operators / sizeof *for_operators; i++)
-        v->caveats[for_operators[i]] = NULL;
-    v->unfairness = NULL;
+        a->caveats[for_operators[i]] = NULL;
+    a->unfairness = NULL;
 }
 
 void notes_add(struct arena *arena, const struct run_groups *groups, const struct contenders *all,
-               bool is_of_metric, struct answer *v)
+               bool is_of_metric, struct answer *a)
 {
-    const struct noting n = {arena, groups, all, v};
-    const char **caveats = v->caveats;
+    const struct noting n = {arena, groups, all, a};
+    const char **caveats = a->caveats;
     if (all->doubt != NULL)
         caveats[CAVEAT_STORED_TEXT] = arena_format(
             arena, "%s%s", all->doubt, groups->count > 1 ? " For a choice, repeat the sweep." : "");
@@ -244,21 +244,21 @@ void notes_add(struct arena *arena, const struct run_groups *groups, const struc
     if (groups->count > 1)
         tell_differences(&n);
     if (all->study.kind == STUDY_OF_ELECTION)
-        drop_advice(v);
-    v->text = v->sentence;
+        drop_advice(a);
+    a->text = a->sentence;
     if (groups->count == 1)
         return;
-    if (contenders_differ_in_duration(all) && (is_of_metric || v->obstacle == NULL))
+    if (contenders_differ_in_duration(all) && (is_of_metric || a->obstacle == NULL))
         caveats[CAVEAT_DURATIONS] = "The variants have different durations.";
-    if (!is_of_metric && all->study.kind != STUDY_OF_ELECTION && v->outcome.contest_count > 0)
+    if (!is_of_metric && all->study.kind != STUDY_OF_ELECTION && a->outcome.contest_count > 0)
         caveats[CAVEAT_FAULTS] = untested_faults(all);
     find_minor(&n);
-    for (unsigned i = 0; i < v->detail_count; i++)
-        v->text = arena_format(arena, "%s %s", v->text, v->details[i]);
-    for (unsigned i = 0; i < v->headlines.count; i++)
-        v->text = arena_format(arena, "%s %s: %s.", v->text, v->headlines.all[i].label,
-                               headline_joined(arena, &v->headlines.all[i]));
+    for (unsigned i = 0; i < a->detail_count; i++)
+        a->text = arena_format(arena, "%s %s", a->text, a->details[i]);
+    for (unsigned i = 0; i < a->headlines.count; i++)
+        a->text = arena_format(arena, "%s %s: %s.", a->text, a->headlines.all[i].label,
+                               headline_joined(arena, &a->headlines.all[i]));
     for (unsigned i = 0; i < CAVEAT_COUNT; i++)
         if (caveats[i] != NULL)
-            v->text = arena_format(arena, "%s %s", v->text, caveats[i]);
+            a->text = arena_format(arena, "%s %s", a->text, caveats[i]);
 }

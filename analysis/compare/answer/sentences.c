@@ -95,33 +95,33 @@ static const char *about_rivals(const struct telling *t, uint32_t choice)
 
 static void tell_choice(const struct telling *t, uint32_t choice)
 {
-    struct answer *v = t->answer;
+    struct answer *a = t->answer;
     const struct standing *standing = &t->standings[choice];
-    v->sentence = TEXT("Choose %s.", telling_name(t, choice, true));
-    if (v->too_short == choice)
-        v->sentence = TEXT(
+    a->sentence = TEXT("Choose %s.", telling_name(t, choice, true));
+    if (a->too_short == choice)
+        a->sentence = TEXT(
             "Choose %s, but its timeout of %s is too short: %s.", telling_name(t, choice, true),
             telling_timeout(t, choice),
-            rate_words_with_noun(&v->facts[choice].rate, v->checks.objectives[choice].rate_limit)
+            rate_words_with_noun(&a->facts[choice].rate, a->checks.objectives[choice].rate_limit)
                 .text);
-    else if (v->failover != NULL)
-        v->sentence = TEXT("%s A failover takes %s (median).", v->sentence, v->failover);
+    else if (a->failover != NULL)
+        a->sentence = TEXT("%s A failover takes %s (median).", a->sentence, a->failover);
     telling_add_detail(t, about_rivals(t, choice));
-    if (v->failover == NULL && standing->varies && !t->all->had_crash)
+    if (a->failover == NULL && standing->varies && !t->all->had_crash)
         telling_add_detail(t, "To measure the failover time, add a fault such as `crash: leader`.");
     tell_rate_of_choice(t, choice);
     telling_add_detail(t, about_timeout(t, choice));
-    const enum failure_mark mark = marks_worst(v, choice);
+    const enum failure_mark mark = marks_worst(a, choice);
     const bool is_of_rate
         = mark == FAILURE_FALSE_FAILOVERS
-          && (v->too_short == choice || v->checks.objectives[choice].rate_limit.is_objective);
+          && (a->too_short == choice || a->checks.objectives[choice].rate_limit.is_objective);
     if (mark != FAILURE_MARK_COUNT && !is_of_rate && !t->entrants[choice].has_everyday_split_brain)
         telling_add_detail(t, TEXT("The choice has %s in %s. %s", mark_words[mark].noun,
-                                   telling_runs(t, choice, marks_runs(v, choice, mark)),
+                                   telling_runs(t, choice, marks_runs(a, choice, mark)),
                                    telling_ask_why(t, choice)));
     const struct traits *traits = &t->all->all[choice].traits;
     const bool had_stalls = traits->has_hiccups || traits->pauses;
-    if ((standing->varies || v->facts[choice].shows_rate) && !had_stalls)
+    if ((standing->varies || a->facts[choice].shows_rate) && !had_stalls)
         telling_add_detail(
             t,
             "No pauses were tested: one that is nearly as long as the timeout deposes the leader.");
@@ -406,15 +406,15 @@ static void tell_grid(const struct telling *t)
 
 static void tell_single(const struct telling *t)
 {
-    struct answer *v = t->answer;
-    const enum failure_mark mark = marks_worst(v, 0);
-    if (v->checks.has_objectives || mark == FAILURE_OPEN_GOAL)
-        v->sentence = TEXT("%s.", checks_words(t->arena, &v->checks, 1));
+    struct answer *a = t->answer;
+    const enum failure_mark mark = marks_worst(a, 0);
+    if (a->checks.has_objectives || mark == FAILURE_OPEN_GOAL)
+        a->sentence = TEXT("%s.", checks_words(t->arena, &a->checks, 1));
     else if (mark != FAILURE_MARK_COUNT)
-        v->sentence = TEXT("The cluster %s in %s.", predicate_of(t, mark),
-                           telling_runs(t, 0, marks_runs(v, 0, mark)));
+        a->sentence = TEXT("The cluster %s in %s.", predicate_of(t, mark),
+                           telling_runs(t, 0, marks_runs(a, 0, mark)));
     else
-        v->sentence = "There is only one variant, so there is nothing to choose.";
+        a->sentence = "There is only one variant, so there is nothing to choose.";
 }
 
 static bool counts_goals(const struct checks *c)
@@ -454,11 +454,11 @@ static const char *without_stop(const struct telling *t, const char *sentence)
     return arena_text(t->arena, sentence, strlen(sentence) - strlen("."));
 }
 
-static bool is_warning(const struct answer *v)
+static bool is_warning(const struct answer *a)
 {
-    const struct outcome *o = &v->outcome;
+    const struct outcome *o = &a->outcome;
     if (o->choice != GROUP_NONE)
-        return v->too_short == o->choice;
+        return a->too_short == o->choice;
     for (uint32_t i = 0; i < o->contest_count; i++)
         if (o->contests[i].reason != NO_CHOICE_UNTESTED
             && o->contests[i].reason != NO_CHOICE_SHORT_TIMEOUT)
@@ -499,38 +499,38 @@ struct answer_title sentences_title(struct arena *arena, const struct run_groups
                                     const struct contenders *all, const struct table *table,
                                     const struct answer *answer, const struct naming *naming)
 {
-    struct answer v = *answer;
+    struct answer a = *answer;
     const struct telling telling
-        = {arena, groups, all, table, &v, v.entrants, v.outcome.standings, naming};
+        = {arena, groups, all, table, &a, a.entrants, a.outcome.standings, naming};
     const struct telling *t = &telling;
-    if (v.obstacle == NULL && v.outcome.condition_count > 1) {
-        const char *problems = headlines_title(arena, &v, naming);
+    if (a.obstacle == NULL && a.outcome.condition_count > 1) {
+        const char *problems = headlines_title(arena, &a, naming);
         if (problems != NULL || !is_grid(t))
             return (struct answer_title){.text = problems, .objection = problems};
     }
-    v.detail_count = 0;
-    v.failover = NULL; /* the plot shows it */
+    a.detail_count = 0;
+    a.failover = NULL; /* the plot shows it */
     tell_outcome(t);
-    struct answer_title title = {.text = without_stop(t, v.sentence)};
+    struct answer_title title = {.text = without_stop(t, a.sentence)};
     const char *doubt = about_untested_star(t);
     if (doubt != NULL)
         title.text = TEXT("%s;\n%s", title.text, doubt);
     /* No mark shows this, and such a variant often has the least downtime. */
-    const char *out = v.obstacle == NULL ? telling_out_by_design(t) : NULL;
+    const char *out = a.obstacle == NULL ? telling_out_by_design(t) : NULL;
     if (out != NULL)
         title.text = TEXT("%s;\n%s", title.text, out);
-    title.is_warning = doubt != NULL || (v.obstacle == NULL && is_warning(&v));
-    if (v.obstacle == NULL)
+    title.is_warning = doubt != NULL || (a.obstacle == NULL && is_warning(&a));
+    if (a.obstacle == NULL)
         title.objection = title.is_warning ? title.text : objection_of(t, out);
-    title.rate_detail = v.rate_detail;
+    title.rate_detail = a.rate_detail;
     return title;
 }
 
 void sentences_answer(struct arena *arena, const struct run_groups *groups,
-                      const struct contenders *all, const struct table *table, struct answer *v)
+                      const struct contenders *all, const struct table *table, struct answer *a)
 {
-    const struct outcome *o = &v->outcome;
-    const struct telling telling = {arena, groups, all, table, v, v->entrants, o->standings, NULL};
+    const struct outcome *o = &a->outcome;
+    const struct telling telling = {arena, groups, all, table, a, a->entrants, o->standings, NULL};
     const struct telling *t = &telling;
     tell_outcome(t);
     tell_version_of_rates(t);
@@ -541,12 +541,12 @@ void sentences_answer(struct arena *arena, const struct run_groups *groups,
     bool all_are_unsafe = o->contest_count > 0;
     for (uint32_t i = 0; i < groups->count; i++)
         all_are_unsafe &= o->standings[i].is_unsafe;
-    if (v->obstacle == NULL)
+    if (a->obstacle == NULL)
         tell_out_by_design(t);
-    if (v->obstacle == NULL && (o->condition_count == 1 || all_are_unsafe))
+    if (a->obstacle == NULL && (o->condition_count == 1 || all_are_unsafe))
         tell_unsafe(t, o->condition_count == 1);
-    if (v->obstacle == NULL && all_are_unsafe && !v->suggests_fencing)
+    if (a->obstacle == NULL && all_are_unsafe && !a->suggests_fencing)
         telling_add_detail(t, telling_ask_why(t, o->contests->subject));
-    if (counts_goals(&v->checks))
-        telling_add_detail(t, TEXT("%s.", checks_words(arena, &v->checks, groups->count)));
+    if (counts_goals(&a->checks))
+        telling_add_detail(t, TEXT("%s.", checks_words(arena, &a->checks, groups->count)));
 }

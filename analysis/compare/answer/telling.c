@@ -10,10 +10,10 @@
 
 void telling_add_detail(const struct telling *t, const char *sentence)
 {
-    struct answer *v = t->answer;
-    sim_assert(v->detail_count < DETAILS_MAX);
+    struct answer *a = t->answer;
+    sim_assert(a->detail_count < DETAILS_MAX);
     if (sentence != NULL)
-        v->details[v->detail_count++] = sentence;
+        a->details[a->detail_count++] = sentence;
 }
 
 const char *telling_join(const struct telling *t, const char *a, const char *joint, const char *b)

@@ -127,8 +127,8 @@ static void put_mean(FILE *out, struct estimate e, struct caption_unit unit)
 static bool has_mark(const struct printing *p, const struct table *t, uint32_t group,
                      enum mark mark)
 {
-    const struct answer *v = p->answer;
-    const struct problems *problems = &v->problems[group];
+    const struct answer *a = p->answer;
+    const struct problems *problems = &a->problems[group];
     const struct table_row *row = &t->rows[group];
     const bool is_first = t == p->request->tables;
     const bool is_distorted = metric_gains_from_split_brain(t->metric);
@@ -140,26 +140,26 @@ static bool has_mark(const struct printing *p, const struct table *t, uint32_t g
     case MARK_SPLIT_BRAIN:
         return (is_first || is_distorted) && problems_have_overlap(problems);
     case MARK_LATE_WRITES:
-        return is_first && v->facts[group].shows_late_writes;
+        return is_first && a->facts[group].shows_late_writes;
     case MARK_DOUBLE_GRANTS:
-        return is_first && marks_runs(v, group, FAILURE_DOUBLE_GRANTS) > 0;
+        return is_first && marks_runs(a, group, FAILURE_DOUBLE_GRANTS) > 0;
     case MARK_STALE_WRITES:
-        return is_first && marks_runs(v, group, FAILURE_STALE_WRITES) > 0;
+        return is_first && marks_runs(a, group, FAILURE_STALE_WRITES) > 0;
     case MARK_UNSTABLE:
-        return is_first && marks_runs(v, group, FAILURE_UNSTABLE) > 0;
+        return is_first && marks_runs(a, group, FAILURE_UNSTABLE) > 0;
     case MARK_LOST_WRITES:
-        return is_first && marks_runs(v, group, FAILURE_LOST_WRITES) > 0;
+        return is_first && marks_runs(a, group, FAILURE_LOST_WRITES) > 0;
     case MARK_LOSSES_UNKNOWN:
-        return is_first && answer_hides_lost_writes(v, p->request->groups->count, group);
+        return is_first && answer_hides_lost_writes(a, p->request->groups->count, group);
     case MARK_NO_LEADER:
-        return is_first && v->sums[group].never_led > 0;
+        return is_first && a->sums[group].never_led > 0;
     case MARK_STORM:
-        return is_first && v->sums[group].storms.runs > 0;
+        return is_first && a->sums[group].storms.runs > 0;
     case MARK_FAILED:
-        return is_first && v->checks.results[group] == CHECK_FAILED
+        return is_first && a->checks.results[group] == CHECK_FAILED
                && !problems_have(problems, PROBLEM_VIOLATION);
     case MARK_NO_EFFECT:
-        return is_first && answer_runs_without_effect(v, p->request->groups, group) > 0;
+        return is_first && answer_runs_without_effect(a, p->request->groups, group) > 0;
     case MARK_OPEN:
         return (t->of_elections && row->censored > 0)
                || (is_distorted && defect_stays_down(problems));
@@ -437,13 +437,13 @@ static void put_timeouts(const struct printing *p, unsigned columns)
 
 static const char *comment_of(const struct printing *p)
 {
-    const struct answer *v = p->answer;
-    const char *text = v->sentence;
-    for (unsigned i = 0; i < v->detail_count; i++)
-        text = arena_format(p->arena, "%s %s", text, v->details[i]);
+    const struct answer *a = p->answer;
+    const char *text = a->sentence;
+    for (unsigned i = 0; i < a->detail_count; i++)
+        text = arena_format(p->arena, "%s %s", text, a->details[i]);
     for (unsigned i = 0; i < CAVEAT_COUNT; i++)
-        if (v->caveats[i] != NULL && (p->request->has_all_notes || !v->is_minor[i]))
-            text = arena_format(p->arena, "%s %s", text, v->caveats[i]);
+        if (a->caveats[i] != NULL && (p->request->has_all_notes || !a->is_minor[i]))
+            text = arena_format(p->arena, "%s %s", text, a->caveats[i]);
     return text;
 }
 

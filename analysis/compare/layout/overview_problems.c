@@ -135,59 +135,59 @@ static void add_column(struct overview *o, struct overview_column column, enum s
 
 struct overview_column overview_false_failovers(const struct overview *o)
 {
-    const struct answer *v = o->answer;
+    const struct answer *a = o->answer;
     struct overview_column column
-        = {v->has_rates ? "False failovers (estimated)" : "Runs with a false failover",
+        = {a->has_rates ? "False failovers (estimated)" : "Runs with a false failover",
            NEED_ALWAYS,
            arena_array(o->arena, o->row_count, sizeof *column.cells),
            .has_signs = true,
-           .is_of_estimate = v->has_rates,
+           .is_of_estimate = a->has_rates,
            .decides = true};
-    bool occurs = v->has_rates;
+    bool occurs = a->has_rates;
     for (uint32_t i = 0; i < o->row_count; i++) {
-        column.cells[i] = in_runs(o, i, marks_runs(v, i, FAILURE_FALSE_FAILOVERS));
+        column.cells[i] = in_runs(o, i, marks_runs(a, i, FAILURE_FALSE_FAILOVERS));
         describe_false_failovers(o, i, &column.cells[i]);
-        column.cells[i].has_star = v->outcome.standings[i].has_star;
+        column.cells[i].has_star = a->outcome.standings[i].has_star;
         occurs |= column.cells[i].is_problem;
     }
     return occurs ? column : (struct overview_column){0};
 }
 
 /* Whether the column is worth showing although no variant has the problem. */
-static bool is_usual(const struct answer *v, enum failure_mark mark)
+static bool is_usual(const struct answer *a, enum failure_mark mark)
 {
     if (mark == FAILURE_STORMS)
-        return v->study.kind != STUDY_OF_ELECTION;
-    return mark == FAILURE_SPLIT_BRAIN || (mark == FAILURE_FALSE_FAILOVERS && v->has_rates);
+        return a->study.kind != STUDY_OF_ELECTION;
+    return mark == FAILURE_SPLIT_BRAIN || (mark == FAILURE_FALSE_FAILOVERS && a->has_rates);
 }
 
 void overview_add_problems(struct overview *o, bool has_usual)
 {
-    const struct answer *v = o->answer;
+    const struct answer *a = o->answer;
     struct overview_cell *cells = arena_array(o->arena, o->row_count, sizeof *cells);
     for (size_t k = 0; k < FAILURE_COLUMNS; k++) {
         const enum failure_mark mark = failure_columns[k].mark;
         for (uint32_t i = 0; i < o->row_count; i++) {
-            cells[i] = in_runs(o, i, marks_runs(v, i, mark));
+            cells[i] = in_runs(o, i, marks_runs(a, i, mark));
             if (failure_columns[k].describe != NULL)
                 failure_columns[k].describe(o, i, &cells[i]);
         }
         /* A variant is not less safe than those that cannot show the same problem. */
-        const bool is_one_sided = mark == FAILURE_LOST_WRITES && v->measures_losses_unequally;
+        const bool is_one_sided = mark == FAILURE_LOST_WRITES && a->measures_losses_unequally;
         const struct overview_column column
             = {mark_words[mark].heading, NEED_ALWAYS, .cells = cells,
-               .is_of_estimate = mark == FAILURE_FALSE_FAILOVERS && v->has_rates};
+               .is_of_estimate = mark == FAILURE_FALSE_FAILOVERS && a->has_rates};
         add_column(o, column, is_one_sided ? SEVERITY_DOUBT : failure_columns[k].severity,
-                   has_usual && is_usual(v, mark));
+                   has_usual && is_usual(a, mark));
     }
 
     /* Faults without effect also have a line below the table. */
     for (uint32_t i = 0; i < o->row_count; i++)
-        cells[i] = in_runs(o, i, answer_runs_without_effect(v, o->groups, i));
+        cells[i] = in_runs(o, i, answer_runs_without_effect(a, o->groups, i));
     add_column(o, (struct overview_column){"fault had no effect", NEED_CONTEXT, .cells = cells},
                SEVERITY_DOUBT, false);
     for (uint32_t i = 0; i < o->row_count; i++)
-        cells[i] = in_runs(o, i, v->facts[i].ended_early);
+        cells[i] = in_runs(o, i, a->facts[i].ended_early);
     add_column(o, (struct overview_column){"ended early", NEED_ALWAYS, .cells = cells},
                SEVERITY_DOUBT, false);
 }

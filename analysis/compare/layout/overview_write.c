@@ -56,11 +56,11 @@ static unsigned remarks_of_grid(const struct overview *o)
 /* The caveats that the reader gets. */
 static struct overview_notes caveats_of(const struct overview *o)
 {
-    const struct answer *v = o->answer;
+    const struct answer *a = o->answer;
     struct overview_notes notes = {.count = 0};
     for (unsigned i = 0; i < CAVEAT_COUNT; i++)
-        if (v->caveats[i] != NULL && (o->has_all_notes || !v->is_minor[i]))
-            notes.lines[notes.count++] = v->caveats[i];
+        if (a->caveats[i] != NULL && (o->has_all_notes || !a->is_minor[i]))
+            notes.lines[notes.count++] = a->caveats[i];
     return notes;
 }
 
@@ -315,14 +315,14 @@ static void write_headlines(FILE *out, const struct overview *o, enum grid_form 
 
 static void write_answer(FILE *out, const struct overview *o, enum grid_form form)
 {
-    const struct answer *v = o->answer;
+    const struct answer *a = o->answer;
     const bool is_markdown = form == GRID_AS_MARKDOWN;
-    write_line(out, form, "**", v->sentence, "**");
-    if (is_markdown && v->detail_count + v->headlines.count > 0)
+    write_line(out, form, "**", a->sentence, "**");
+    if (is_markdown && a->detail_count + a->headlines.count > 0)
         fputc('\n', out);
-    for (unsigned i = 0; i < v->detail_count; i++)
+    for (unsigned i = 0; i < a->detail_count; i++)
         write_line(out, form, "- ",
-                   arena_format(o->arena, "%s%s", is_markdown ? "" : "  ", v->details[i]), "");
+                   arena_format(o->arena, "%s%s", is_markdown ? "" : "  ", a->details[i]), "");
     write_headlines(out, o, form);
 }
 
@@ -381,13 +381,13 @@ void overview_write(FILE *out, const struct overview *whole, enum grid_form form
 static struct overview_notes write_values(FILE *out, const struct overview *whole,
                                           enum grid_form form, bool has_warned)
 {
-    struct answer v = *whole->answer;
+    struct answer a = *whole->answer;
     struct overview o = *whole;
-    o.answer = &v;
-    if (has_warned && v.unfairness != NULL)
-        v.caveats[CAVEAT_UNFAIR] = arena_format(o.arena, "%s: see the warnings.", v.unfairness);
+    o.answer = &a;
+    if (has_warned && a.unfairness != NULL)
+        a.caveats[CAVEAT_UNFAIR] = arena_format(o.arena, "%s: see the warnings.", a.unfairness);
     if (overview_has_named_grid(&o))
-        v.caveats[CAVEAT_MISSED] = NULL; /* the cells say so */
+        a.caveats[CAVEAT_MISSED] = NULL; /* the cells say so */
     const bool has_grid = o.grid.cells != NULL;
     if (has_grid)
         overview_write_grid(out, &o, form);

@@ -217,10 +217,10 @@ static unsigned count_problem(const struct board_reading *r, unsigned kind, stru
 /* Where rates decide, a variant can have too many false failovers although its runs had none. */
 static unsigned count_high_rates(const struct board_reading *r)
 {
-    const struct answer *v = r->plan->runs->answer;
+    const struct answer *a = r->plan->runs->answer;
     unsigned cells = 0;
     for (const struct caveats *c = r->caveats; c < r->caveats + board_cell_count(r->board); c++)
-        cells += c->runs > 0 && marks_runs(v, c->run->group, FAILURE_FALSE_FAILOVERS) > 0;
+        cells += c->runs > 0 && marks_runs(a, c->run->group, FAILURE_FALSE_FAILOVERS) > 0;
     return cells;
 }
 
@@ -329,7 +329,7 @@ static const char *name_unestimated(const struct board_reading *r)
 
 struct board_panel failures_rates(const struct board_reading *r)
 {
-    const struct answer *v = r->plan->runs->answer;
+    const struct answer *a = r->plan->runs->answer;
     const unsigned count = board_cell_count(r->board);
     struct board_panel panel = {PANEL_RATE,
                                 board_words(r->chart, "False failovers"),
@@ -337,8 +337,8 @@ struct board_panel failures_rates(const struct board_reading *r)
                                 .cells = arena_array(&r->chart->arena, count, sizeof *panel.cells),
                                 .name = RATES_NAME,
                                 .is_logarithmic = true,
-                                .common_limit = rates_common_limit(v),
-                                .period_days = rates_unit(v).period_days};
+                                .common_limit = rates_common_limit(a),
+                                .period_days = rates_unit(a).period_days};
     unsigned unknown = 0, affected = 0;
     for (unsigned at = 0; at < count; at++) {
         struct board_cell *cell = &panel.cells[at];
@@ -346,7 +346,7 @@ struct board_panel failures_rates(const struct board_reading *r)
         *cell = absent_cell;
         if (c->runs == 0)
             continue;
-        const struct rate_limit limit = v->checks.objectives[c->run->group].rate_limit;
+        const struct rate_limit limit = a->checks.objectives[c->run->group].rate_limit;
         const struct rate *rate = rates_find(r->plan->runs, c);
         cell->limit = limit.per_day;
         cell->limit_style = RATES_LIMIT_STYLE;

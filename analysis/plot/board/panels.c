@@ -138,10 +138,10 @@ static bool has_room(const struct board *b)
  * only if it is too high. */
 static bool shows_rates(const struct board_reading *r)
 {
-    const struct answer *v = r->plan->runs->answer;
-    for (uint32_t i = 0; i < v->count && failures_have_rates(r); i++)
-        if (v->facts[i].shows_rate && rates_have_number(v, &v->facts[i].rate)
-            && (v->has_rates || marks_runs(v, i, FAILURE_FALSE_FAILOVERS) > 0))
+    const struct answer *a = r->plan->runs->answer;
+    for (uint32_t i = 0; i < a->count && failures_have_rates(r); i++)
+        if (a->facts[i].shows_rate && rates_have_number(a, &a->facts[i].rate)
+            && (a->has_rates || marks_runs(a, i, FAILURE_FALSE_FAILOVERS) > 0))
             return true;
     return false;
 }
@@ -217,10 +217,10 @@ static bool needs_share(const struct board *b, const struct board_problem *p, bo
 static bool add_second(const struct board_reading *r)
 {
     struct board *b = r->board;
-    const struct answer *v = r->plan->runs->answer;
+    const struct answer *a = r->plan->runs->answer;
     const struct board_problem *worst = worst_problem(r);
     const bool needs_rates = shows_rates(r) || (worst != NULL && worst->has_rates);
-    if (has_room(b) && shows_rates(r) && choice_compares_timeouts(v->entrants, v->count))
+    if (has_room(b) && shows_rates(r) && choice_compares_timeouts(a->entrants, a->count))
         add_rates(r);
     if (!add_objective(r, OBJECTIVE_FAIL))
         return false;

@@ -245,13 +245,13 @@ static void drop_groups(struct plot_runs *runs, const bool *is_dropped)
     runs->count = kept;
 }
 
-static void tell_fixed(struct chart *chart, const struct factors *f, const struct answer *v)
+static void tell_fixed(struct chart *chart, const struct factors *f, const struct answer *a)
 {
     unsigned unsafe = 0;
     if (factors_first(f, FACTOR_FIXED) == NULL)
         return;
-    for (uint32_t i = 0; i < v->count; i++)
-        unsafe += !factors_show(f, i) && marks_have_sign(v, i, SIGN_UNSAFE);
+    for (uint32_t i = 0; i < a->count; i++)
+        unsafe += !factors_show(f, i) && marks_have_sign(a, i, SIGN_UNSAFE);
     chart->omission = chart_words(chart, "Only for %s; --variant selects other values",
                                   factors_fixed_name(f, &chart->arena));
     if (unsafe > 0)

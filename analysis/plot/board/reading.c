@@ -407,26 +407,26 @@ static bool apply_wishes(const struct board_reading *r)
 
 static unsigned find_choice(const struct board_reading *r)
 {
-    const struct answer *v = r->plan->answer;
-    if (v == NULL || v->count < 2 || r->board->divides_variants)
+    const struct answer *a = r->plan->answer;
+    if (a == NULL || a->count < 2 || r->board->divides_variants)
         return UINT_MAX;
     for (unsigned at = 0; at < board_cell_count(r->board); at++)
-        if (r->caveats[at].runs > 0 && r->caveats[at].run->group == v->outcome.choice)
+        if (r->caveats[at].runs > 0 && r->caveats[at].run->group == a->outcome.choice)
             return at;
     return UINT_MAX;
 }
 
 static void note_choice(const struct board_reading *r)
 {
-    const struct answer *v = r->plan->answer;
+    const struct answer *a = r->plan->answer;
     if (r->board->choice == UINT_MAX)
         return;
     if (r->board->has_curves)
         chart_note(r->chart, "A ring marks the choice.");
-    const uint32_t choice = v->outcome.choice;
-    if (r->plan->shows_timeouts && v->too_short != GROUP_NONE && v->too_short != choice)
+    const uint32_t choice = a->outcome.choice;
+    if (r->plan->shows_timeouts && a->too_short != GROUP_NONE && a->too_short != choice)
         chart_note(r->chart, "It has the shortest timeout with estimated false failovers below %s.",
-                   rate_limit_words(v->checks.objectives[choice].rate_limit).text);
+                   rate_limit_words(a->checks.objectives[choice].rate_limit).text);
 }
 
 /* "Downtime by algorithm and packet loss" */

@@ -109,8 +109,8 @@ static bool read_answer(struct sweep *s, struct database *d, struct evaluation *
     const struct answer_question question = {.metric = asked.count > 0 ? asked.texts[0] : NULL,
                                              .is_shard = s->plan->shard_count > 1,
                                              .view = s->request->view};
-    struct answer *v = &evaluation->answer;
-    if (!answer_read(d, &evaluation->groups, &question, evaluation->arena, v, failure))
+    struct answer *a = &evaluation->answer;
+    if (!answer_read(d, &evaluation->groups, &question, evaluation->arena, a, failure))
         return false;
     struct run_sums *sums = s->series.sums;
     for (unsigned i = 0; i < s->plan->variant_count; i++) { /* the database also has these runs */
@@ -121,20 +121,20 @@ static bool read_answer(struct sweep *s, struct database *d, struct evaluation *
         const uint32_t variant = evaluation->variants[i];
         if (variant == GROUP_NONE)
             continue;
-        problems_add(&sums[variant].problems, &v->problems[i]);
-        problem_sums_add(&sums[variant].summary, &v->sums[i]);
+        problems_add(&sums[variant].problems, &a->problems[i]);
+        problem_sums_add(&sums[variant].summary, &a->sums[i]);
         struct objective_verdicts *own = &s->series.objectives[variant];
-        if (objectives_worst(&v->checks.objectives[i]) >= objectives_worst(own))
-            *own = v->checks.objectives[i];
+        if (objectives_worst(&a->checks.objectives[i]) >= objectives_worst(own))
+            *own = a->checks.objectives[i];
     }
-    if (v->outcome.choice != GROUP_NONE)
-        evaluation->choice = evaluation->groups.groups[v->outcome.choice].texts[GROUP_VARIANT];
+    if (a->outcome.choice != GROUP_NONE)
+        evaluation->choice = evaluation->groups.groups[a->outcome.choice].texts[GROUP_VARIANT];
     if (s->request->json)
         return read_tables(d, evaluation, failure);
     if (s->request->quiet || evaluation->groups.count == 0)
         return true;
     if (!evaluation_has_distributions(s))
-        return overview_read(d, &evaluation->groups, v, asked, NULL, evaluation->arena,
+        return overview_read(d, &evaluation->groups, a, asked, NULL, evaluation->arena,
                              &evaluation->overview, failure);
     if (sums->distributions.count > 0) {
         distributions_compute(&sums->distributions);
