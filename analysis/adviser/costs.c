@@ -111,7 +111,8 @@ static const char *grown_failover(struct advice_search *search, const struct can
         = candidate == search->choice && is > COST_FACTOR * was && rates_are_fixed(search);
     if (!isfinite(is) || !(is_far_longer || is_price_of_rate))
         return "";
-    return arena_format(&search->arena, "a failover takes %s instead of %s",
+    return arena_format(&search->arena, "the %s after a crash is %s instead of %s",
+                        noun_of_trial_outage(search->bench.scenario),
                         phrase_estimate(is, ROUND_NEAREST).text,
                         phrase_estimate(was, ROUND_NEAREST).text);
 }

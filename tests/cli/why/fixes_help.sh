@@ -44,7 +44,7 @@ ask && is 'changes[0].set' '["raft.pre_vote=true"]'
 scenario 'algorithm: lease' 'lease: {lease_duration: 6s, renew_deadline: 4s, retry_period: 1s}' 'cluster: {nodes: 2}' 'duration: 2m' \
     'faults: [{at: 20s, for: 70s, loss: 40%}]'
 ends_with 0,1 why s.yaml
-matches '^Cost .*a failover takes .*no new leader if the leader crashes' && omits 'Risk.*no new leader'
+matches '^Cost .*after a crash is .*no new leader if the leader crashes' && omits 'Risk.*no new leader'
 
 # ---- A warning that remains has the values of the fix ----
 scenario 'algorithm: lease' 'cluster: {nodes: 2}' 'duration: 2m' 'workload: {interval: 1s}' 'expect: [split_brain == 0]' \
