@@ -66,14 +66,16 @@ static struct document *open_text(const char *name, const char *text)
     return document;
 }
 
-static struct document *open_file(const char *name, char *text)
+/* The document borrows its path and its text, so both lie in the caller's `room`. */
+static struct document *open_file(const char *name, char room[TEXT_MAX_LENGTH])
 {
-    char path[400];
-    (void) snprintf(path, sizeof path, "scenarios/%s", name);
+    constexpr size_t PATH_LENGTH_MAX = 400;
+    char *path = room, *text = room + PATH_LENGTH_MAX;
+    (void) snprintf(path, PATH_LENGTH_MAX, "scenarios/%s", name);
     FILE *file = fopen(path, "r");
     if (file == NULL)
         abort();
-    size_t length = fread(text, 1, TEXT_MAX_LENGTH - 1, file);
+    size_t length = fread(text, 1, TEXT_MAX_LENGTH - PATH_LENGTH_MAX - 1, file);
     text[length] = '\0';
     fclose(file);
     return open_text(path, text);
