@@ -16,6 +16,7 @@ about: |
   This is issue 339 of canonical/raft. Pull request 367 fixed it in January 2023.
 duration: 15s
 settle: 0s
+phases: fixed # the slow disk must meet the write of 5 s
 seed: 1
 cluster:
   nodes: 3
