@@ -40,7 +40,7 @@ RAFT: dict[str, Any] = {"algorithm": "raft", "duration": "60s", "cluster": {"nod
 DRIFT_AND_LOSS = {
     **RAFT, "raft": {"election_timeout": "200ms..400ms", "heartbeat_interval": "100ms"}, "network": {"latency": "1ms..5ms"},
     "faults": [{"at": "5s", "clock_drift": "follower", "to": "20%"}, {"at": "15s", "for": "25s", "loss": "12%"}],
-    "expect": ["spurious_elections == 0"]}
+    "expect": ["spurious_elections == 0"], "phases": "fixed"}  # with drawn phases, its storms are too rare for a finding
 CRASH_AND_DELAY = {
     "system": "consul", "duration": "120s", "consul": {"raft_multiplier": 1}, "cluster": {"nodes": 3},
     "faults": [{"at": "20s", "for": "50s", "crash": "follower"}, {"at": "30s", "for": "25s", "latency": "400ms..700ms"}],
