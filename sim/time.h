@@ -21,6 +21,16 @@ struct sim_range {
     sim_ns min, max;
 };
 
+static inline sim_ns sim_min(sim_ns a, sim_ns b)
+{
+    return a < b ? a : b;
+}
+
+static inline sim_ns sim_max(sim_ns a, sim_ns b)
+{
+    return a > b ? a : b;
+}
+
 /* a + b. A sum that does not fit becomes INT64_MAX or INT64_MIN, so a deadline after SIM_FOREVER
  * stays SIM_FOREVER.
  *

@@ -101,11 +101,6 @@ sim_ns lease_holder_gives_up_after(const struct lease_config *c)
     return sim_add(lease_longest_renewal(c), c->retry_period);
 }
 
-static sim_ns shorter(sim_ns a, sim_ns b)
-{
-    return a < b ? a : b;
-}
-
 /* How long a leader acts after the answer to its last renewal. A release may take another
  * RenewDeadline, and the leader's work goes on meanwhile. */
 static sim_ns time_after_answer(const struct lease_config *c)
@@ -143,7 +138,7 @@ static sim_ns assumed_skew(const struct lease_config *c)
 /* Whether an expiry time can pass on another wall clock between two successful renewals. */
 static bool expires_between_renewals(const struct lease_config *c)
 {
-    const sim_ns request = shorter(lease_request_timeout(c), lease_longest_renewal(c));
+    const sim_ns request = sim_min(lease_request_timeout(c), lease_longest_renewal(c));
     const sim_ns cycle = sim_add(c->retry_period, request);
     const sim_ns early = sim_add(unnoticed_time(c), assumed_skew(c));
     return c->expiry == EXPIRY_WALL_CLOCK && sim_add(cycle, early) >= written_duration(c);
@@ -156,8 +151,8 @@ static bool expires_between_renewals(const struct lease_config *c)
 static sim_ns longest_leadership(const struct lease_config *c)
 {
     const sim_ns attempt = longest_attempt(c);
-    const sim_ns unnoticed = shorter(sim_add(unnoticed_time(c), attempt), written_unit(c));
-    const sim_ns renewing = sim_add(unnoticed, shorter(attempt, lease_longest_renewal(c)));
+    const sim_ns unnoticed = sim_min(sim_add(unnoticed_time(c), attempt), written_unit(c));
+    const sim_ns renewing = sim_add(unnoticed, sim_min(attempt, lease_longest_renewal(c)));
     const sim_ns acquiring = sim_add(unnoticed_time(c), attempt) - c->retry_period;
     return sim_add(renewing > acquiring ? renewing : acquiring, lease_holder_gives_up_after(c));
 }

@@ -77,19 +77,14 @@ static void reconsider(struct mongodb *m, struct node *self)
     mongodb_check_catchup(m, self);
 }
 
-static sim_ns shorter(sim_ns a, sim_ns b)
-{
-    return a < b ? a : b;
-}
-
 /* A secondary without a sync source sends heartbeats more often, to find one. */
 static sim_ns heartbeat_interval(const struct mongodb *m)
 {
     const struct mongodb_config *c = m->config;
     if (mongodb_is_arbiter(m, m->self))
-        return shorter(c->election_timeout / 2, c->heartbeat_interval);
+        return sim_min(c->election_timeout / 2, c->heartbeat_interval);
     if (m->sync_source == NODE_NONE && m->role != ROLE_LEADER)
-        return shorter(c->election_timeout / 2, c->heartbeat_interval / 4 + 1);
+        return sim_min(c->election_timeout / 2, c->heartbeat_interval / 4 + 1);
     return c->heartbeat_interval;
 }
 

@@ -150,21 +150,16 @@ void sentinel_check_down(struct sentinel *s, node_id id)
 
 /* ---- Most ticks ------------------------------------------------------------------------------ */
 
-static sim_ns earlier(sim_ns a, sim_ns b)
-{
-    return a < b ? a : b;
-}
-
 /* SENTINEL_NEVER plus a period is still earlier than any time. */
 sim_ns sentinel_content_until(const struct sentinel *s, node_id id)
 {
     const struct sentinel_instance *i = sentinel_instance(s, id);
     if (!i->connected || i->down || i->waits_since != SENTINEL_NEVER)
         return SENTINEL_NEVER;
-    sim_ns until = earlier(sim_add(i->answered_at, ping_period(s)),
+    sim_ns until = sim_min(sim_add(i->answered_at, ping_period(s)),
                            sim_add(i->published_at, s->config->publish_period));
     if (id < s->servers)
-        until = earlier(until, sim_add(i->informed_at, info_period(s, i, id)));
+        until = sim_min(until, sim_add(i->informed_at, info_period(s, i, id)));
     return until;
 }
 

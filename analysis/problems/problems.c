@@ -24,11 +24,6 @@ static double seconds(sim_ns time)
     return (double) time / 1e9;
 }
 
-static sim_ns later(sim_ns a, sim_ns b)
-{
-    return a > b ? a : b;
-}
-
 double problem_worst_length(const struct problem *h)
 {
     return fmax(h->longest, h->remaining);
@@ -50,9 +45,9 @@ static void add_incident(struct problem *h, sim_ns at, double length, bool open)
 /* Adds the part of a period from `from` on. */
 static void add_period(struct problem *h, struct period p, sim_ns from)
 {
-    const sim_ns begin = later(p.begin, from);
+    const sim_ns begin = sim_max(p.begin, from);
     if (p.end > begin || p.open)
-        add_incident(h, begin, seconds(later(p.end - begin, 0)), p.open);
+        add_incident(h, begin, seconds(sim_max(p.end - begin, 0)), p.open);
 }
 
 /* ---- Outages --------------------------------------------------------------------------------- */
@@ -113,12 +108,12 @@ static struct period merge_outages(const struct run_record *record, period_taker
     struct walk walk = {r, .outage = 1};
     struct period last = {0}, next;
     while (next_period(&walk, &next)) {
-        next.begin = later(next.begin, r->outages[0].end);
+        next.begin = sim_max(next.begin, r->outages[0].end);
         if (next.begin > last.end) {
             take(context, last);
             last = next;
         } else {
-            last.end = later(last.end, next.end);
+            last.end = sim_max(last.end, next.end);
             last.open |= next.open;
         }
     }
@@ -161,7 +156,7 @@ static void note_failover(void *context, struct period period)
     struct failover_search *s = context;
     for (; s->next < s->end && s->next->begin <= period.end; s->next++)
         if (is_fault_of_leader(s->next->cause))
-            s->longest = later(s->longest, period.end - period.begin);
+            s->longest = sim_max(s->longest, period.end - period.begin);
 }
 
 double problems_longest_failover(const struct run_record *record)
@@ -205,7 +200,7 @@ static void add_stalls(struct problem *h, const struct harmless_hiccups *stalls)
         return;
     h->runs = 1;
     h->seconds += seconds(stalls->time);
-    h->longest = fmax(h->longest, seconds(later(stalls->outage_max, stalls->write_outage_max)));
+    h->longest = fmax(h->longest, seconds(sim_max(stalls->outage_max, stalls->write_outage_max)));
 }
 
 /* A run that is too short to show the storm has only its outages. A run that has waited itself

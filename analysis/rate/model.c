@@ -20,24 +20,19 @@ static constexpr unsigned GAP_SAMPLES = 4096;
 /* A source that is free for an extra stall in less of the time gets none. */
 static constexpr double FREE_SHARE_MIN = 0.25;
 
-static sim_ns longer(sim_ns a, sim_ns b)
-{
-    return a > b ? a : b;
-}
-
 static sim_ns within_limits(sim_ns timeout)
 {
-    return timeout < TIMEOUT_MAX ? longer(timeout, TIMEOUT_MIN) : TIMEOUT_MAX;
+    return timeout < TIMEOUT_MAX ? sim_max(timeout, TIMEOUT_MIN) : TIMEOUT_MAX;
 }
 
 static struct time_scale scale_of(const struct scenario *s)
 {
     struct time_scale t = {.timeout = within_limits(times_failure_timeout(s))};
-    t.cell = longer(t.timeout, within_limits(times_timeout(s) / 2)) / CELLS_PER_UNIT;
+    t.cell = sim_max(t.timeout, within_limits(times_timeout(s) / 2)) / CELLS_PER_UNIT;
     t.unit = t.cell * CELLS_PER_UNIT;
-    t.calm = longer(CALM_UNITS * t.unit, s->services > 0 ? CALM_OF_SERVICES : 0);
+    t.calm = sim_max(CALM_UNITS * t.unit, s->services > 0 ? CALM_OF_SERVICES : 0);
     /* A failure must stay one when it is cut short. */
-    t.stall_max = longer(STALL_UNITS_MAX * t.unit, t.timeout + STALL_GRACE + t.calm);
+    t.stall_max = sim_max(STALL_UNITS_MAX * t.unit, t.timeout + STALL_GRACE + t.calm);
     t.episode_max = t.stall_max + t.calm + AFTER_STALL_UNITS * t.unit;
     return t;
 }
@@ -207,7 +202,7 @@ static void add_sources(struct rate_model *m)
         for (; end < e->source_count && e->sources[end].entry == h->entry; end++)
             m->recurrences[end] = (struct recurrence){.length_max = SIM_FOREVER};
         if (h->recording != NULL)
-            m->recorded = longer(m->recorded, h->recording->period);
+            m->recorded = sim_max(m->recorded, h->recording->period);
         else
             add_entry(m, first, end - first);
     }

@@ -16,16 +16,6 @@
 /* With so much loss, several heartbeats in a row are often missing. */
 #define SEPARATING_LOSS ((UINT64_C(1) << 32) / 2)
 
-static sim_ns later(sim_ns a, sim_ns b)
-{
-    return a > b ? a : b;
-}
-
-static sim_ns sooner(sim_ns a, sim_ns b)
-{
-    return a < b ? a : b;
-}
-
 static sim_ns write_time(const struct scenario *s)
 {
     const struct workload *load = &s->workload;
@@ -119,11 +109,11 @@ static struct onset onset_of_outage(const struct world *world)
         const struct fault_row *f = &rows[i];
         if (f->miss != MISS_NONE || spec_is_one_time(s, f->spec))
             continue;
-        const sim_ns distance = later(f->begin - down_since, down_since - f->begin);
+        const sim_ns distance = sim_max(f->begin - down_since, down_since - f->begin);
         if (was_brief(s, f) && distance == 0)
-            onset.latest = later(onset.latest, f->end);
+            onset.latest = sim_max(onset.latest, f->end);
         else if (!was_brief(s, f) && distance <= s->workload.interval)
-            onset.earliest = sooner(f->begin, down_since);
+            onset.earliest = sim_min(f->begin, down_since);
     }
     return onset;
 }
@@ -207,10 +197,10 @@ struct late_effects extension_late_effects(const struct world *world)
         late.has_overlap |= precedes_overlap && may_end;
         late.overlap_stays |= precedes_overlap && !may_end;
         if (shown > end && !(is_at_rest && is_over(f) && sim_add(change, rest_time) <= end))
-            late.until = later(late.until, shown);
+            late.until = sim_max(late.until, shown);
     }
     if (late.has_outage || late.has_overlap)
-        late.until = later(late.until, end);
+        late.until = sim_max(late.until, end);
     return late;
 }
 
@@ -297,10 +287,10 @@ sim_ns extension_end(const struct late_effects *late, const struct run_record *a
         || hides_split_brain)
         end = never_rests ? late->until : ahead->result.ended_at;
     if (cuts_split_brain && hides_split_brain)
-        end = later(end, cut->end + 1);
+        end = sim_max(end, cut->end + 1);
     const sim_ns recovery = problems_recovery(ahead, written);
     if (late->has_outage && recovery != TIME_NONE)
-        end = later(end, recovery + 1);
+        end = sim_max(end, recovery + 1);
     return end;
 }
 

@@ -31,11 +31,6 @@
 #define UNSTABLE_CHANGES 4u
 #define FAULT_END_MAX (365 * DAY) /* a fault that ends later counts as one without an end */
 
-static sim_ns later(sim_ns a, sim_ns b)
-{
-    return a > b ? a : b;
-}
-
 static bool has_writes(const struct scenario *s)
 {
     return s->workload.interval > 0 && s->workload.kind == WORKLOAD_OPERATIONS;
@@ -61,9 +56,9 @@ static sim_ns max_wait_of(const struct waiting *w)
     const sim_ns least = sim_add(sim_times(w->timeout, WAIT_TIMEOUTS_MIN),
                                  has_writes(s) ? sim_times(longest_gap(w), 4) : 0);
     const sim_ns most
-        = later(sim_times(w->timeout, WAIT_TIMEOUTS_MAX), s->services > 0 ? SERVICE_WAIT : 0);
+        = sim_max(sim_times(w->timeout, WAIT_TIMEOUTS_MAX), s->services > 0 ? SERVICE_WAIT : 0);
     const sim_ns bound = s->algorithm->liveness_bound == NULL ? 0 : scenario_liveness_bound(s);
-    const sim_ns elections = later(least, bound < most ? bound : most);
+    const sim_ns elections = sim_max(least, bound < most ? bound : most);
     return sim_add(sim_add(elections, sim_times(work_delay_of(&s->workload), 2)), w->calm);
 }
 
@@ -86,7 +81,7 @@ static sim_ns luck_of_warm_up(const struct scenario *s, sim_ns timeout)
     if (!can_fall || distribution_upper(&s->workload.warm_up) == 0)
         return 0;
     const sim_ns tries = sim_times(sim_add(work_delay_of(&s->workload), timeout), WARM_UP_TRIES);
-    const sim_ns most = later(sim_times(timeout, WARM_UP_TIMEOUTS_MAX), LUCK_WAIT);
+    const sim_ns most = sim_max(sim_times(timeout, WARM_UP_TIMEOUTS_MAX), LUCK_WAIT);
     return tries < most ? tries : most;
 }
 
@@ -123,7 +118,7 @@ struct observer waiting_open(struct waiting *w, const struct scenario *scenario,
         .scenario = scenario, .end = scenario_end(scenario), .timeout = times_timeout(scenario)};
     w->calm = calm > 0 ? calm : CALM_TIMEOUTS * w->timeout;
     w->max_wait = max_wait_of(w);
-    w->luck = later(luck_of(scenario), luck_of_warm_up(scenario, w->timeout));
+    w->luck = sim_max(luck_of(scenario), luck_of_warm_up(scenario, w->timeout));
     options->overtime = sim_add(FAULT_END_MAX + w->luck, sim_times(w->max_wait, 2));
     const uint64_t interest
         = INTEREST(OPERATION) | INTEREST(LED) | INTEREST(FAULT_BEGAN) | INTEREST(CAMPAIGNED);
@@ -133,7 +128,7 @@ struct observer waiting_open(struct waiting *w, const struct scenario *scenario,
 sim_ns waiting_calm_after_run(const struct scenario *scenario)
 {
     const sim_ns usual = CALM_TIMEOUTS * times_timeout(scenario);
-    const sim_ns enough = later(scenario_end(scenario), LONG_CALM);
+    const sim_ns enough = sim_max(scenario_end(scenario), LONG_CALM);
     return usual < enough ? usual : enough;
 }
 
@@ -179,14 +174,14 @@ static bool is_over(const struct waiting *w, const struct world *world, sim_ns n
 {
     const sim_ns limit = sim_add(begin, w->max_wait);
     if (w->served_again > 0)
-        return now >= later(limit, sim_add(w->served_again, w->max_wait / 4));
+        return now >= sim_max(limit, sim_add(w->served_again, w->max_wait / 4));
     return now >= sim_add(limit, w->luck) && !has_hope(w, world, now, now - begin);
 }
 
 bool waiting_goes_on(struct waiting *w, const struct world *world, sim_ns *until)
 {
     const sim_ns now = *until, end = w->end, healed = world_faults_end(world);
-    const sim_ns begin = healed - end < FAULT_END_MAX ? later(healed, end) : end;
+    const sim_ns begin = healed - end < FAULT_END_MAX ? sim_max(healed, end) : end;
     if (now == end)
         w->work_at_end = work_of(w, world);
     if (has_usable_leader(w, world))

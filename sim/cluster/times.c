@@ -5,18 +5,13 @@
 
 #define TIMEOUT_MAX (7 * DAY) /* thousands of timeouts still fit into a sim_ns */
 
-static sim_ns longer(sim_ns a, sim_ns b)
-{
-    return a > b ? a : b;
-}
-
 /* The longest of a few draws. distribution_upper() would follow a heavy tail for minutes. */
 static sim_ns long_latency(const struct distribution *latency)
 {
     struct rng stream = rng_stream(0, RNG_LINK, 0, 0);
     sim_ns longest = 0;
     for (unsigned i = 0; i < 20; i++)
-        longest = longer(longest, distribution_draw(latency, &stream));
+        longest = sim_max(longest, distribution_draw(latency, &stream));
     return longest;
 }
 
@@ -25,7 +20,7 @@ sim_ns times_round_trip(const struct scenario *s)
     sim_ns longest = long_latency(&s->network.latency);
     for (uint32_t i = 0; i < s->link_count; i++)
         if (s->links[i].conditions.has_latency)
-            longest = longer(longest, long_latency(&s->links[i].conditions.latency));
+            longest = sim_max(longest, long_latency(&s->links[i].conditions.latency));
     return sim_times(longest, 2);
 }
 
@@ -42,8 +37,8 @@ sim_ns times_round_trip_of_leaders(const struct world *w, node_id one, node_id o
     const bool meet_only_in_store = w->needs.what == NEEDS_STORE;
     sim_ns longest = meet_only_in_store ? 0 : round_trip_between(w, one, other);
     for (node_id service = w->node_count; service < w->total; service++) {
-        longest = longer(longest, round_trip_between(w, one, service));
-        longest = longer(longest, round_trip_between(w, other, service));
+        longest = sim_max(longest, round_trip_between(w, one, service));
+        longest = sim_max(longest, round_trip_between(w, other, service));
     }
     return longest;
 }
@@ -58,7 +53,7 @@ sim_ns times_sync(const struct scenario *s)
     sim_ns longest = times_usual_sync(s);
     for (node_id id = 0; s->machines != NULL && id < s->nodes + s->services; id++)
         if (s->machines[id] != NULL)
-            longest = longer(longest, long_latency(&s->machines[id]->disk_sync));
+            longest = sim_max(longest, long_latency(&s->machines[id]->disk_sync));
     return longest;
 }
 
@@ -99,15 +94,15 @@ sim_ns times_timeout(const struct scenario *s)
     const struct algorithm *a = s->algorithm;
     sim_ns timeout = sim_add(times_round_trip(s), 1);
     for (node_id id = 0; id < s->nodes; id++)
-        timeout
-            = longer(timeout, a->patience != NULL ? a->patience(s->configs[id], s->nodes) : SECOND);
+        timeout = sim_max(timeout,
+                          a->patience != NULL ? a->patience(s->configs[id], s->nodes) : SECOND);
     return timeout < TIMEOUT_MAX ? timeout : TIMEOUT_MAX;
 }
 
 sim_ns times_overlap(const struct scenario *s)
 {
     const sim_ns handover = times_handover(s);
-    return sim_add(handover, longer(times_timeout(s), handover / HANDOVER_ROUND_TRIPS + 1));
+    return sim_add(handover, sim_max(times_timeout(s), handover / HANDOVER_ROUND_TRIPS + 1));
 }
 
 sim_ns times_skew_bound(const struct scenario *scenario)

@@ -10,11 +10,6 @@
 #define WHEEL_SLOTS 63              /* kernel/time/timer.c: LVL_START(1) */
 #define WHEEL_FACTOR 8              /* LVL_CLK_DIV */
 
-static sim_ns least(sim_ns a, sim_ns b)
-{
-    return a < b ? a : b;
-}
-
 static void plan(struct retransmission *r, enum retransmission_step step, sim_ns at)
 {
     r->step = (uint8_t) step;
@@ -33,7 +28,7 @@ static sim_ns jiffies_of(sim_ns time)
 sim_ns retransmission_timer(const struct retransmission *r, sim_ns now, sim_ns wait)
 {
     sim_assert(wait >= 0);
-    wait = least(wait, RETRANSMISSION_MAX);
+    wait = sim_min(wait, RETRANSMISSION_MAX);
     const sim_ns jiffies = jiffies_of(wait + wait * r->timers.later_percent / 100);
     sim_ns slot = 1;
     while (jiffies >= WHEEL_SLOTS * slot)
@@ -49,7 +44,7 @@ sim_ns retransmission_timer(const struct retransmission *r, sim_ns now, sim_ns w
  * trip than expected raises the deviation only a little (tcp_rtt_estimator). */
 static void measure(struct retransmission_memory *m, sim_ns longer)
 {
-    const sim_ns error = least(longer, RETRANSMISSION_MAX) - m->delay;
+    const sim_ns error = sim_min(longer, RETRANSMISSION_MAX) - m->delay;
     const sim_ns change = (error < 0 ? -error : error) - m->deviation / 4;
     m->delay += error / 8;
     m->deviation += error < 0 && change > 0 ? change / 8 : change;
@@ -103,12 +98,12 @@ void retransmission_begin(struct retransmission *r, sim_ns now, sim_ns round_tri
     catch_up(&r->memory);
     r->oldest_sent = now;
     r->repaired = SIM_FOREVER;
-    r->round_trip = least(round_trip, RETRANSMISSION_MAX - RETRANSMISSION_MIN);
+    r->round_trip = sim_min(round_trip, RETRANSMISSION_MAX - RETRANSMISSION_MIN);
     r->room = INITIAL_WINDOW - 1;
     const sim_ns smoothed = smoothed_round_trip(r);
-    r->timeout = least(jiffies_of(smoothed + RETRANSMISSION_MIN + r->memory.margin) * JIFFY,
-                       RETRANSMISSION_MAX);
-    const sim_ns probe = least(2 * smoothed + RETRANSMISSION_MIN, r->timeout);
+    r->timeout = sim_min(jiffies_of(smoothed + RETRANSMISSION_MIN + r->memory.margin) * JIFFY,
+                         RETRANSMISSION_MAX);
+    const sim_ns probe = sim_min(2 * smoothed + RETRANSMISSION_MIN, r->timeout);
     plan(r, RETRANSMIT_PROBE, retransmission_timer(r, now, probe));
 }
 
@@ -149,7 +144,7 @@ void retransmission_note_new(struct retransmission *r, sim_ns now, sim_ns answer
         if (r->has_probed)
             plan(r, RETRANSMIT_TIMEOUT, retransmission_timer(r, now, timeout));
         else
-            plan(r, RETRANSMIT_PROBE, retransmission_timer(r, now, least(probe, timeout)));
+            plan(r, RETRANSMIT_PROBE, retransmission_timer(r, now, sim_min(probe, timeout)));
     }
     expect_answer(r, answer);
 }
@@ -175,7 +170,7 @@ void retransmission_note_repeated(struct retransmission *r, sim_ns now, sim_ns a
         r->memory.window = SMALLEST_WINDOW;
         r->room = 0;
         r->is_recovering = true;
-        r->timeout = least(2 * r->timeout, RETRANSMISSION_MAX);
+        r->timeout = sim_min(2 * r->timeout, RETRANSMISSION_MAX);
     }
     plan(r, RETRANSMIT_TIMEOUT, retransmission_timer(r, now, r->timeout));
     /* A receiver that has later packets takes a further repetition for an old duplicate. Its answer

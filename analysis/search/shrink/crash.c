@@ -15,16 +15,6 @@
 #define CRASH_TIMEOUTS 4 /* twice as long as a failover with a second election round */
 #define NO_ENTRY UINT32_MAX
 
-static sim_ns later(sim_ns a, sim_ns b)
-{
-    return a > b ? a : b;
-}
-
-static sim_ns shorter(sim_ns a, sim_ns b)
-{
-    return a < b ? a : b;
-}
-
 static sim_ns whole_seconds(sim_ns time)
 {
     return (time + SECOND - 1) / SECOND * SECOND;
@@ -33,7 +23,7 @@ static sim_ns whole_seconds(sim_ns time)
 /* No single wait makes the test much longer than its scenario. */
 static sim_ns within_reason(const struct scenario *s, sim_ns time)
 {
-    return shorter(time, 2 * s->duration);
+    return sim_min(time, 2 * s->duration);
 }
 
 static sim_ns last_begin(const struct scenario *s, const struct fault_spec *f)
@@ -50,7 +40,7 @@ static sim_ns end_of_faults(const struct scenario *s, uint32_t except)
     for (uint32_t i = 0; i < s->fault_count; i++) {
         const struct fault_spec *f = &s->faults[i];
         if (i != except)
-            end = later(end, last_begin(s, f) + (f->has_for ? f->lasting.max : 0));
+            end = sim_max(end, last_begin(s, f) + (f->has_for ? f->lasting.max : 0));
     }
     return within_reason(s, end);
 }
@@ -136,9 +126,9 @@ static sim_ns time_after_faults(const struct scenario *s, const struct long_faul
     const struct workload *load = &s->workload;
     const sim_ns restart
         = load->watchdog > 0 ? within_reason(s, sim_add(load->watchdog, load->restart_after)) : 0;
-    const sim_ns end = fault->is_endless
-                           ? later(end_of_faults(s, fault->index), fault->begin.max + fault->length)
-                           : end_of_faults(s, NO_ENTRY);
+    const sim_ns end = fault->is_endless ? sim_max(end_of_faults(s, fault->index),
+                                                   fault->begin.max + fault->length)
+                                         : end_of_faults(s, NO_ENTRY);
     return whole_seconds(end + restart) + calm;
 }
 
@@ -150,9 +140,9 @@ static sim_ns time_after_limit(const struct scenario *s, const struct long_fault
     sim_ns time = 0;
     for (uint32_t i = 0; i < s->fault_count; i++) {
         const struct fault_spec *f = &s->faults[i];
-        const sim_ns outage = f->has_for ? shorter(f->lasting.max, limit) : limit;
+        const sim_ns outage = f->has_for ? sim_min(f->lasting.max, limit) : limit;
         if (i != fault->index)
-            time = later(time, shorter(last_begin(s, f), s->duration) + outage);
+            time = sim_max(time, sim_min(last_begin(s, f), s->duration) + outage);
     }
     return whole_seconds(time);
 }
@@ -161,7 +151,7 @@ static sim_ns time_after_limit(const struct scenario *s, const struct long_fault
  * target, which fails a test. But a fault from the start has no leader to begin with. */
 static sim_ns time_as_fault_begins(const struct long_fault *fault)
 {
-    return later(fault->begin.max, LONG_TIME);
+    return sim_max(fault->begin.max, LONG_TIME);
 }
 
 bool crash_has_holder(const struct scenario *s)
@@ -174,7 +164,7 @@ bool crash_has_holder(const struct scenario *s)
  * covers several of them. During another fault, the leader may not last any longer than that. */
 static sim_ns spread_of(const struct scenario *s, enum crash_time time)
 {
-    const sim_ns timeout = later(times_timeout(s) / MILLISECOND, 1) * MILLISECOND;
+    const sim_ns timeout = sim_max(times_timeout(s) / MILLISECOND, 1) * MILLISECOND;
     return time == CRASH_AFTERWARDS ? whole_seconds(timeout) : timeout;
 }
 
@@ -194,11 +184,11 @@ sim_ns sketch_add_crash(struct sketch *s, const struct scenario *now, enum crash
         return 0;
     const sim_ns warm_up = within_reason(now, distribution_upper(&now->workload.warm_up));
     const sim_ns calm = whole_seconds(CALM_TIMEOUTS * needs.timeout + warm_up);
-    const sim_ns afterwards = later(time_after_faults(now, &fault, calm),
-                                    time_after_limit(now, &fault, needs.downtime));
+    const sim_ns afterwards = sim_max(time_after_faults(now, &fault, calm),
+                                      time_after_limit(now, &fault, needs.downtime));
     const sim_ns at = time == CRASH_MEANWHILE ? time_as_fault_begins(&fault) : afterwards;
     const sim_ns length
-        = whole_seconds(later(CRASH_TIMEOUTS * needs.timeout + warm_up, needs.failover));
+        = whole_seconds(sim_max(CRASH_TIMEOUTS * needs.timeout + warm_up, needs.failover));
     const sim_ns spread = spread_of(now, time), calm_spread = spread_of(now, CRASH_AFTERWARDS);
     const sim_ns crash_end = at + calm_spread + length, pause_at = crash_end + calm;
     const sim_ns last_end = needs.has_pause ? pause_at + calm_spread + length : crash_end;
@@ -214,7 +204,7 @@ sim_ns sketch_add_crash(struct sketch *s, const struct scenario *now, enum crash
         if (time == CRASH_UNDER_REPETITION)
             sketch_add_item(s, "faults",
                             retimed(s, own->written, (struct sim_range){at, at},
-                                    shorter(length, fault.length)));
+                                    sim_min(length, fault.length)));
     }
     add_fault(s, "crash: leader", (struct sim_range){at, at + spread}, length);
     if (needs.has_pause)
