@@ -40,10 +40,10 @@ def failovers_of(run: Any) -> list[float] | None:
     won = [e for e in run["elections"] if e["outcome"] == "won" and e["vacant_ns"] is not None]
     times = [(e["decided_ns"] - e["vacant_ns"]) / 1e9 for e in won]
     mean = run["metrics"]["failover_time.mean"]
-    if mean is None:
-        return times
     # A healthy leader that gives up leaves a vacancy, but no failover time.
     forced = [time for time, e in zip(times, won) if e["trigger"] != "timeout"]
+    if mean is None:
+        return forced
     for samples in times, forced:
         if samples and math.isclose(mean, sum(samples) / len(samples)):
             return samples

@@ -10,7 +10,7 @@ agree() { python3 -B tests/properties/agreement/agree.py build/conclave "$1" "${
 if [ $# -gt 0 ]; then
     agree "$@"
 else
-    for seeds in 1..20 352..352 391..391 632194341..632194341; do agree $seeds; done
+    for seeds in 1..20 352..352 391..391 632194341..632194341 716620657..716620657; do agree $seeds; done
     python3 -B tests/properties/agreement/storm.py "$PWD/build/conclave"
     python3 -B tests/properties/agreement/needed.py "$PWD/build/conclave"
     python3 -B tests/properties/agreement/failover.py "$PWD/build/conclave"
