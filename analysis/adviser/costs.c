@@ -76,6 +76,19 @@ static const char *grown_problems(struct advice_search *search, const struct can
     return list;
 }
 
+/* Fencing accepts a replaced leader's writes until its successor writes. That is no split brain,
+ * so no symptom counts it, but `run` warns of it. */
+static const char *new_stale_writes(struct advice_search *search, const struct candidate *candidate,
+                                    const struct candidate *before)
+{
+    const double is = mean_of(candidate, TRIAL_WRITTEN, "stale_writes");
+    const double was = mean_of(before, TRIAL_WRITTEN, "stale_writes");
+    if (was != 0 || !(is > 0) || fails(search, candidate, TRIAL_WRITTEN, SYMPTOM_SPLIT_BRAIN))
+        return "";
+    return arena_format(&search->arena, "the mean number of stale writes rises from 0 to %s",
+                        phrase_rough(is).text);
+}
+
 static const char *grown_downtime(struct advice_search *search, const struct candidate *candidate,
                                   const struct candidate *before)
 {
@@ -150,6 +163,7 @@ const char *candidate_cost(struct advice_search *search, const struct candidate 
                           system_worded(search, "shorter stalls depose the leader"));
     list = words_join(search, list, "; ", new_problems(search, candidate, before));
     list = words_join(search, list, "; ", grown_problems(search, candidate, before));
+    list = words_join(search, list, "; ", new_stale_writes(search, candidate, before));
     list = words_join(search, list, "; ", grown_failover(search, candidate, before));
     list = words_join(search, list, "; ", lost_margin(search, candidate, before));
     list = words_join(search, list, "; ", grown_downtime(search, candidate, before));
