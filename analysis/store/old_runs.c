@@ -28,7 +28,7 @@ struct reply {
 };
 
 /* `format` is for sqlite3_mprintf(). */
-static bool ask(const struct old_runs *old, struct reply *answer, const char *format, ...)
+static bool ask(const struct old_runs *old, struct reply *reply, const char *format, ...)
 {
     va_list arguments;
     va_start(arguments, format);
@@ -37,12 +37,12 @@ static bool ask(const struct old_runs *old, struct reply *answer, const char *fo
     sqlite3_stmt *row = NULL;
     const bool prepared = sqlite3_prepare_v2(old->db, sql, -1, &row, NULL) == SQLITE_OK;
     sqlite3_free(sql);
-    *answer = (struct reply){.found = prepared && sqlite3_step(row) == SQLITE_ROW};
+    *reply = (struct reply){.found = prepared && sqlite3_step(row) == SQLITE_ROW};
     for (int i = 0; i < CELLS_MAX; i++) {
-        const bool is_there = answer->found && i < sqlite3_column_count(row);
+        const bool is_there = reply->found && i < sqlite3_column_count(row);
         const char *text = is_there ? (const char *) sqlite3_column_text(row, i) : NULL;
-        answer->texts[i] = text == NULL ? "" : arena_format(old->arena, "%s", text);
-        answer->numbers[i] = is_there ? sqlite3_column_int64(row, i) : 0;
+        reply->texts[i] = text == NULL ? "" : arena_format(old->arena, "%s", text);
+        reply->numbers[i] = is_there ? sqlite3_column_int64(row, i) : 0;
     }
     return prepared && sqlite3_finalize(row) == SQLITE_OK;
 }

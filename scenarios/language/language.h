@@ -16,8 +16,8 @@
 extern "C" {
 #endif
 
-/* The text of a document. The document borrows the text, so it must stay valid longer than the
- * document and its scenarios. */
+/* The text of a document. The document borrows the text and its name, so both must stay valid
+ * longer than the document and its scenarios. */
 struct source {
     const char *name; /* the file's name or "-", for messages */
     const char *text;

@@ -85,7 +85,7 @@ static const char *or_empty(const char *text)
 }
 
 struct cell_widths {
-    int value, answer, both;
+    int value, verdict, both;
 };
 
 static struct cell_widths measure(const struct overview *o, const struct overview_column *column)
@@ -94,29 +94,29 @@ static struct cell_widths measure(const struct overview *o, const struct overvie
     for (uint32_t i = 0; i < o->row_count; i++) {
         const struct overview_cell *cell = &column->cells[o->rows[i]];
         w.value = larger(w.value, text_width(or_empty(cell->value)));
-        w.answer = larger(w.answer, text_width(or_empty(cell->answer)));
+        w.verdict = larger(w.verdict, text_width(or_empty(cell->verdict)));
     }
-    w.both = w.value + w.answer + (w.value > 0 && w.answer > 0 ? GAP : 0);
+    w.both = w.value + w.verdict + (w.value > 0 && w.verdict > 0 ? GAP : 0);
     return w;
 }
 
 static void add_cell(struct grid *g, const struct overview_cell *cell, int value_width,
                      struct palette p)
 {
-    const char *text = cell->answer != NULL ? cell->answer : or_empty(cell->value);
-    if (cell->value != NULL && cell->answer != NULL)
+    const char *text = cell->verdict != NULL ? cell->verdict : or_empty(cell->value);
+    if (cell->value != NULL && cell->verdict != NULL)
         text = arena_format(g->arena, "%s%*s%s", cell->value,
                             larger(value_width + GAP - text_width(cell->value), 1), "",
-                            cell->answer);
+                            cell->verdict);
     const char *colour = cell->is_problem ? p.bad : "";
-    if (!cell->is_problem && cell->answer != NULL)
-        colour = strcmp(cell->answer, "PASS") == 0 ? p.good : p.doubt;
+    if (!cell->is_problem && cell->verdict != NULL)
+        colour = strcmp(cell->verdict, "PASS") == 0 ? p.good : p.doubt;
     if (*colour != '\0')
         text = arena_format(g->arena, "%s%s%s", colour, text, p.plain);
     /* Cells hold no text of users. HTML has no gap to keep "0" apart from "too few runs". */
     const char *markup = cell->is_problem ? arena_format(g->arena, "<mark>%s</mark>", text) : NULL;
-    if (markup == NULL && cell->value != NULL && cell->answer != NULL)
-        markup = arena_format(g->arena, "%s · %s", cell->value, cell->answer);
+    if (markup == NULL && cell->value != NULL && cell->verdict != NULL)
+        markup = arena_format(g->arena, "%s · %s", cell->value, cell->verdict);
     GRID_CELL(g, .text = text, .note = cell->detail, .markup = markup,
               .order = isnan(cell->order) ? "" : arena_format(g->arena, "%.12g", cell->order));
 }
@@ -212,7 +212,7 @@ static void write_part(FILE *out, const struct overview *o, size_t first, enum g
     struct grid g = {o->arena, alignment, .heading_count = 1, .sortable = true, .labelled = true};
     for (size_t c = 0; c < count; c++) {
         const struct cell_widths w = measure(o, &columns[c]);
-        alignment[c + 1] = w.answer > 0 || columns[c].need == NEED_INTERVAL ? 'l' : 'r';
+        alignment[c + 1] = w.verdict > 0 || columns[c].need == NEED_INTERVAL ? 'l' : 'r';
         headings[c + 1] = columns[c].heading;
         widths[c + 1] = column_width(columns[c].heading, w.both, wraps);
         value_widths[c] = form == GRID_AS_TEXT ? w.value : 0;

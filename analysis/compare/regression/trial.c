@@ -20,13 +20,13 @@ static const struct {
 };
 #define PART_COUNT (sizeof parts / sizeof *parts)
 
-struct trial_runs {
+struct part_hashes {
     uint64_t of[PART_COUNT];
 };
 
 static void add_setting(void *context, const char *key, const char *value)
 {
-    struct trial_runs *trial = context;
+    struct part_hashes *trial = context;
     size_t i = 0;
     while (i < PART_COUNT && !key_lies_in(key, parts[i].key))
         i++;
@@ -36,7 +36,7 @@ static void add_setting(void *context, const char *key, const char *value)
 
 /* Reads the text and the changed settings, because the scenario may need files that are gone. */
 static bool read_trial(struct regression *r, unsigned side, uint32_t group,
-                       struct trial_runs *trial, struct failure *failure)
+                       struct part_hashes *trial, struct failure *failure)
 {
     struct stored_run run;
     struct diagnostics d = {0};
@@ -122,7 +122,7 @@ static void add_time(struct regression *r, struct regression_variant *v, const c
 bool regression_compare_trials(struct regression *r, struct regression_variant *v,
                                struct failure *failure)
 {
-    struct trial_runs trials[SIDE_COUNT] = {0};
+    struct part_hashes trials[SIDE_COUNT] = {0};
     const struct regression_runs *old = &v->runs[SIDE_OLD], *new = &v->runs[SIDE_NEW];
     if (old->group == GROUP_NONE)
         return true;

@@ -62,20 +62,20 @@ static bool hides_step_downs(const struct target *t)
     return t->kind >= TARGET_SERVER && plugin_origin_of(t->base)->hides_step_downs;
 }
 
-static void decide(struct checkup_run *trial, enum checkup_result result, const char *check,
+static void decide(struct checkup_run *run, enum checkup_result result, const char *check,
                    const char *remark)
 {
-    trial->row.result = result;
-    trial->row.remark = arena_format(&trial->arena, "%s", remark);
-    trial->row.failed.check = check;
-    trial->row.is_open = result == CHECKUP_SKIPPED;
+    run->row.result = result;
+    run->row.remark = arena_format(&run->arena, "%s", remark);
+    run->row.failed.check = check;
+    run->row.is_open = result == CHECKUP_SKIPPED;
 }
 
 /* The test can neither pass nor fail. */
-static void leave_open(struct checkup_run *trial, const char *remark)
+static void leave_open(struct checkup_run *run, const char *remark)
 {
-    decide(trial, CHECKUP_NOTE, NULL, remark);
-    trial->row.is_open = true;
+    decide(run, CHECKUP_NOTE, NULL, remark);
+    run->row.is_open = true;
 }
 
 /* The start counts only in the tests that are about it. */
@@ -127,7 +127,7 @@ static bool keeps_majority(enum checkup_test test, const struct run_record *reco
 /* ---- Whether the roles of a server's log make sense ------------------------------------------ */
 
 /* Several leaders before a fault, or at the end of `start`, as a clause; or NULL. */
-static const char *find_rivals(struct checkup_run *trial, const struct checkup *c,
+static const char *find_rivals(struct checkup_run *run, const struct checkup *c,
                                const struct run_record *record)
 {
     const struct run_result *r = &record->result;
@@ -137,30 +137,28 @@ static const char *find_rivals(struct checkup_run *trial, const struct checkup *
     for (uint32_t i = 0; i < r->fault_count && *rivals.text == '\0'; i++)
         rivals = suspect_rivals(record, r->faults[i].begin);
     if (*rivals.text != '\0')
-        return arena_format(&trial->arena, "%s", rivals.text);
+        return arena_format(&run->arena, "%s", rivals.text);
     return c->rivals != NULL ? c->rivals : c->target->rivals;
 }
 
 /* If they make none, a leader of the log need not be a true one. So the test does not pass, and
  * its outages have no known length. Returns whether that has decided it. */
-static bool doubt_roles(struct checkup_run *trial, const struct checkup *c,
+static bool doubt_roles(struct checkup_run *run, const struct checkup *c,
                         const struct run_record *record, bool has_missed_demand)
 {
-    trial->rivals = find_rivals(trial, c, record);
-    trial->misplaced_leader = c->misplaced_leader;
+    run->rivals = find_rivals(run, c, record);
+    run->misplaced_leader = c->misplaced_leader;
     if (c->row_count == TEST_START && suspect_misplaced_leader(record) != NULL)
-        trial->misplaced_leader
-            = arena_format(&trial->arena, "%s", suspect_misplaced_leader(record));
+        run->misplaced_leader = arena_format(&run->arena, "%s", suspect_misplaced_leader(record));
     /* If the log shows step-downs, a second leader can be the bug that the test has found. */
     const bool is_finding = has_missed_demand && !hides_step_downs(c->target);
-    if (trial->misplaced_leader != NULL)
-        leave_open(trial, trial->misplaced_leader);
-    else if (trial->rivals != NULL && !is_finding)
-        leave_open(trial,
-                   arena_format(&trial->arena, "by the log, %s before a fault", trial->rivals));
+    if (run->misplaced_leader != NULL)
+        leave_open(run, run->misplaced_leader);
+    else if (run->rivals != NULL && !is_finding)
+        leave_open(run, arena_format(&run->arena, "by the log, %s before a fault", run->rivals));
     else
         return false;
-    trial->row.longest_outage = TIME_NONE;
+    run->row.longest_outage = TIME_NONE;
     return true;
 }
 
@@ -185,7 +183,7 @@ static bool needs_nobody(const struct target *t)
 
 /* A leader that needs nobody keeps its role while it is isolated. The others may elect a successor
  * without a line that says so, or never suspect it; neither violates a property. */
-static void judge_succession(struct checkup_run *trial, const struct run_record *record)
+static void judge_succession(struct checkup_run *run, const struct run_record *record)
 {
     const struct run_result *r = &record->result;
     const struct fault_row *isolation = &r->faults[0];
@@ -194,12 +192,12 @@ static void judge_succession(struct checkup_run *trial, const struct run_record 
          row < r->leaderships + r->leadership_count; row++)
         if (row->node != isolated && row->begin > isolation->begin
             && row->begin <= isolation->end) {
-            if (row->begin - isolation->begin > trial->row.longest_outage)
-                trial->row.longest_outage = row->begin - isolation->begin;
+            if (row->begin - isolation->begin > run->row.longest_outage)
+                run->row.longest_outage = row->begin - isolation->begin;
             return;
         }
-    trial->row.longest_outage = TIME_NONE;
-    leave_open(trial, "no line says that another node takes over meanwhile");
+    run->row.longest_outage = TIME_NONE;
+    leave_open(run, "no line says that another node takes over meanwhile");
 }
 
 /* ---- Demands --------------------------------------------------------------------------------- */
@@ -218,106 +216,105 @@ static struct phrase blocked_call(const struct target *t, const struct run_recor
 
 /* Why a server may have a leader that its log does not show, as a clause; or NULL. The first leader
  * can have a line of its own, so any sign counts until a failover has confirmed that line. */
-static const char *doubt_missing_leader(struct checkup_run *trial, const struct target *t,
+static const char *doubt_missing_leader(struct checkup_run *run, const struct target *t,
                                         const struct run_record *record)
 {
     const char *sign = suspect_sign_of_leader(record);
     const bool needs_successor = record->result.fault_count > 0 && !t->has_successor;
     if (suspect_hidden_leader(record) != NULL || sign == NULL || !needs_successor)
         return suspect_hidden_leader(record);
-    return arena_format(&trial->arena, "%s; no failover has confirmed the pattern `leads`", sign);
+    return arena_format(&run->arena, "%s; no failover has confirmed the pattern `leads`", sign);
 }
 
-static void judge_step(struct checkup_run *trial, const struct checkup *c, struct checkup_step step,
+static void judge_step(struct checkup_run *run, const struct checkup *c, struct checkup_step step,
                        const struct run_record *record)
 {
     const struct target *t = c->target;
     if (step.demand == DEMAND_NOTHING) {
-        decide(trial, CHECKUP_SKIPPED, NULL, "a fault had no target");
+        decide(run, CHECKUP_SKIPPED, NULL, "a fault had no target");
         return;
     }
     const bool is_of_leader = step.demand == DEMAND_LEADER;
-    if (trial->has_exit && !(is_of_leader && keeps_majority(c->row_count, record))) {
-        leave_open(trial, "a node exits on purpose, and nothing restarts it");
+    if (run->has_exit && !(is_of_leader && keeps_majority(c->row_count, record))) {
+        leave_open(run, "a node exits on purpose, and nothing restarts it");
         return;
     }
     if (record->server_notes != NULL && record->server_notes->has_doubtful_step_down
         && step.demand != DEMAND_NAMED_LEADER) {
-        leave_open(trial, "a leader follows an unknown {peer}; add a line such as `id: ${index}`");
+        leave_open(run, "a leader follows an unknown {peer}; add a line such as `id: ${index}`");
         return;
     }
     if (c->row_count > TEST_START && record->result.fault_count == 0
         && c->rows[TEST_START].result == CHECKUP_FAIL) {
-        decide(trial, CHECKUP_SKIPPED, NULL, "it fails before its fault, as `start` does");
-        trial->row.is_open = false;
+        decide(run, CHECKUP_SKIPPED, NULL, "it fails before its fault, as `start` does");
+        run->row.is_open = false;
         return;
     }
     const struct run_result *r = &record->result;
     if (is_of_leader && c->row_count == TEST_ISOLATE_LEADER && needs_nobody(t) && r->fault_count > 0
         && r->faults[0].end >= r->ended_at) {
-        judge_succession(trial, record);
+        judge_succession(run, record);
         return;
     }
     const char *doubt
-        = is_of_leader ? doubt_missing_leader(trial, t, record) : suspect_hidden_role(record);
+        = is_of_leader ? doubt_missing_leader(run, t, record) : suspect_hidden_role(record);
     if (doubt != NULL) {
         if (is_of_leader)
-            trial->row.longest_outage = TIME_NONE;
-        leave_open(trial, doubt);
+            run->row.longest_outage = TIME_NONE;
+        leave_open(run, doubt);
         return;
     }
     /* Another seed has printed the leader's line, so this one may have taken another way. */
-    const bool has_no_sign = record->result.leadership_count == 0
-                             && trial->candidacies <= t->sizes[0] && !t->never_elects;
+    const bool has_no_sign = record->result.leadership_count == 0 && run->candidacies <= t->sizes[0]
+                             && !t->never_elects;
     if (is_of_leader && t->has_leaderless_start && has_no_sign) {
-        leave_open(trial, "with some seeds, the log shows neither a leader nor repeated elections");
+        leave_open(run, "with some seeds, the log shows neither a leader nor repeated elections");
         return;
     }
     if (is_of_leader && t->absent_peer != NULL) {
-        leave_open(trial,
-                   arena_format(&trial->arena, "no leader, but the cluster may need more nodes: %s",
+        leave_open(run,
+                   arena_format(&run->arena, "no leader, but the cluster may need more nodes: %s",
                                 t->absent_peer));
         return;
     }
     const bool is_required = is_of_leader ? must_elect(t) : must_agree(c);
-    trial->missed = step.demand;
-    decide(trial, is_required ? CHECKUP_FAIL : CHECKUP_NOTE,
+    run->missed = step.demand;
+    decide(run, is_required ? CHECKUP_FAIL : CHECKUP_NOTE,
            is_of_leader ? CHECK_NO_LEADER : CHECK_NO_AGREEMENT,
-           arena_format(&trial->arena, "%s %s after %s%s", unmet[step.demand],
+           arena_format(&run->arena, "%s %s after %s%s", unmet[step.demand],
                         phrase_time(checkup_limit(t)).text, step.after,
                         is_of_leader ? blocked_call(t, record).text : ""));
-    trial->row.failed.problem = trial->row.remark;
-    trial->row.is_open = is_of_leader && !is_required && t->kind != TARGET_MODEL;
+    run->row.failed.problem = run->row.remark;
+    run->row.is_open = is_of_leader && !is_required && t->kind != TARGET_MODEL;
     if (t->kind >= TARGET_SERVER && !is_of_leader)
-        trial->row.failed.hint = "Conclave knows a role only from the log. If the node has changed "
-                                 "its role, add a pattern for that line to `logs`.";
+        run->row.failed.hint = "Conclave knows a role only from the log. If the node has changed "
+                               "its role, add a pattern for that line to `logs`.";
 }
 
 /* All steps have passed. */
-static void judge_pass(struct checkup_run *trial, const struct checkup *c,
+static void judge_pass(struct checkup_run *run, const struct checkup *c,
                        const struct run_record *record)
 {
     const enum checkup_test test = c->row_count;
     const struct target *t = c->target;
     if (test == TEST_START && hides_step_downs(t))
-        decide(trial, CHECKUP_NOTE, NULL,
-               "without a pattern `steps_down`, no test checks agreement");
+        decide(run, CHECKUP_NOTE, NULL, "without a pattern `steps_down`, no test checks agreement");
     else if (test == TEST_CRASH_LEADER && t->failovers.dead_peer != NULL)
-        decide(trial, CHECKUP_NOTE, NULL, t->failovers.dead_peer);
+        decide(run, CHECKUP_NOTE, NULL, t->failovers.dead_peer);
     else if (test == TEST_ISOLATE_LEADER && needs_nobody(t))
-        judge_succession(trial, record);
+        judge_succession(run, record);
     else if (!hides_step_downs(t) && availability_note(test, record) != NULL)
-        decide(trial, CHECKUP_NOTE, NULL, availability_note(test, record));
+        decide(run, CHECKUP_NOTE, NULL, availability_note(test, record));
     if (hides_step_downs(t) && !needs_nobody(t) && has_unseen_outage(&record->result)) {
-        if (trial->row.result == CHECKUP_OK)
-            decide(trial, CHECKUP_NOTE, NULL,
+        if (run->row.result == CHECKUP_OK)
+            decide(run, CHECKUP_NOTE, NULL,
                    "a leader is deposed; without `steps_down`, that outage is not measured");
-        if (trial->row.longest_outage == 0)
-            trial->row.longest_outage = TIME_NONE;
+        if (run->row.longest_outage == 0)
+            run->row.longest_outage = TIME_NONE;
     }
 }
 
-static void judge(struct checkup_run *trial, const struct checkup *c,
+static void judge(struct checkup_run *run, const struct checkup *c,
                   const struct checkup_script *script, const struct run_record *record)
 {
     const enum checkup_test test = c->row_count;
@@ -326,35 +323,35 @@ static void judge(struct checkup_run *trial, const struct checkup *c,
         = failed != NULL ? &script->steps[failed - record->result.steps] : NULL;
     const char *check = suspect_check(record);
     const struct violation_row *v = goal_violation(record, 0);
-    trial->row.longest_outage = longest_outage(test, &record->result);
+    run->row.longest_outage = longest_outage(test, &record->result);
     if (suspect_unsupported(record) != NULL) {
-        decide(trial, CHECKUP_SKIPPED, NULL, suspect_unsupported(record));
+        decide(run, CHECKUP_SKIPPED, NULL, suspect_unsupported(record));
     } else if (suspect_failed_start(record) != NULL) {
-        decide(trial, CHECKUP_SKIPPED, NULL, suspect_failed_start(record));
+        decide(run, CHECKUP_SKIPPED, NULL, suspect_failed_start(record));
     } else if (step != NULL && step->demand == DEMAND_HIGHER_TERM) {
-        decide(trial, CHECKUP_FAIL, CHECK_STORES_NOTHING,
+        decide(run, CHECKUP_FAIL, CHECK_STORES_NOTHING,
                "stores nothing: a term is used again after all nodes lost power");
-        trial->row.failed.problem = trial->row.remark;
-        trial->row.failed.hint = "A node must write and sync its term and its vote before it sends "
-                                 "them, and read them at its start.";
+        run->row.failed.problem = run->row.remark;
+        run->row.failed.hint = "A node must write and sync its term and its vote before it sends "
+                               "them, and read them at its start.";
     } else if (v != NULL) {
-        decide(trial, CHECKUP_FAIL, check,
+        decide(run, CHECKUP_FAIL, check,
                v->property == LEGAL_CALLS ? v->detail
                                           : phrase_format("%s is violated", check).text);
-        trial->row.failed.signature = suspect_signature(record);
-        trial->row.follows_restart = checkup_test_restarts(test) && record->result.fault_count > 0
-                                     && v->at > record->result.faults[0].end;
+        run->row.failed.signature = suspect_signature(record);
+        run->row.follows_restart = checkup_test_restarts(test) && record->result.fault_count > 0
+                                   && v->at > record->result.faults[0].end;
     } else if (check != NULL) {
-        decide(trial, CHECKUP_FAIL, check, suspect_exit(record));
-        trial->row.failed.signature = suspect_signature(record);
+        decide(run, CHECKUP_FAIL, check, suspect_exit(record));
+        run->row.failed.signature = suspect_signature(record);
     } else if (!run_record_is_complete(record)) {
-        decide(trial, CHECKUP_SKIPPED, NULL, "a limit of events or memory ended a run");
-    } else if (doubt_roles(trial, c, record, step != NULL)) {
+        decide(run, CHECKUP_SKIPPED, NULL, "a limit of events or memory ended a run");
+    } else if (doubt_roles(run, c, record, step != NULL)) {
         return;
     } else if (step != NULL) {
-        judge_step(trial, c, *step, record);
+        judge_step(run, c, *step, record);
     } else {
-        judge_pass(trial, c, record);
+        judge_pass(run, c, record);
     }
 }
 
@@ -362,38 +359,37 @@ static void judge(struct checkup_run *trial, const struct checkup *c,
 
 static void watch_run(void *context, const struct world *, const struct record *r)
 {
-    struct checkup_run *trial = context;
+    struct checkup_run *run = context;
     /* No test has the fault `stop`, so such a process has ended by itself. */
-    trial->has_exit |= r->kind == RECORD_CRASHED && r->detail == CRASH_STOP;
-    trial->candidacies += r->kind == RECORD_CAMPAIGNED;
+    run->has_exit |= r->kind == RECORD_CRASHED && r->detail == CRASH_STOP;
+    run->candidacies += r->kind == RECORD_CAMPAIGNED;
 }
 
-static bool run_script(struct checkup_run *trial, const struct checkup *c, uint64_t seed,
+static bool run_script(struct checkup_run *run, const struct checkup *c, uint64_t seed,
                        struct failure *failure)
 {
     struct checkup_script script;
     struct reading reading = {0};
     struct run_record record = {0};
-    const struct observer watch
-        = {trial, INTEREST(CRASHED) | INTEREST(CAMPAIGNED), watch_run, NULL};
+    const struct observer watch = {run, INTEREST(CRASHED) | INTEREST(CAMPAIGNED), watch_run, NULL};
     const struct worker_options options = {DRAFT_MEMORY_MAX, &watch, 1, .without_hash = true};
-    checkup_test_write(&script, &trial->arena, c->target, c->row_count, seed, trial->agreement);
-    trial->row = (struct checkup_row){.longest_outage = TIME_NONE,
-                                      .failed = {.text = script.text, .seed = seed}};
-    trial->missed = DEMAND_NOTHING;
-    trial->has_exit = false;
-    trial->candidacies = 0;
-    trial->rivals = trial->misplaced_leader = NULL;
-    bool good = trial->omits_pins
+    checkup_test_write(&script, &run->arena, c->target, c->row_count, seed, run->agreement);
+    run->row = (struct checkup_row){.longest_outage = TIME_NONE,
+                                    .failed = {.text = script.text, .seed = seed}};
+    run->missed = DEMAND_NOTHING;
+    run->has_exit = false;
+    run->candidacies = 0;
+    run->rivals = run->misplaced_leader = NULL;
+    bool good = run->omits_pins
                     ? reading_open_saved(&reading, c->target, script.text, NULL, failure)
                     : reading_open(&reading, c->target, script.text, failure);
     struct worker *worker = good ? worker_create_with(reading.scenario, &options) : NULL;
     if (worker != NULL && worker_run(worker, seed, DRAFT_EVENTS_MAX, &record)) {
-        judge(trial, c, &script, &record);
+        judge(run, c, &script, &record);
     } else if (worker != NULL && assertion_caught() != NULL) {
-        decide(trial, CHECKUP_FAIL, CHECK_ASSERTION, "an assertion fails");
-        trial->row.failed.problem = arena_format(&trial->arena, "%s", assertion_caught());
-        trial->row.failed.signature = suspect_hash_message(assertion_caught());
+        decide(run, CHECKUP_FAIL, CHECK_ASSERTION, "an assertion fails");
+        run->row.failed.problem = arena_format(&run->arena, "%s", assertion_caught());
+        run->row.failed.signature = suspect_hash_message(assertion_caught());
     } else {
         good = good && run_failed(failure);
     }
@@ -405,17 +401,16 @@ static bool run_script(struct checkup_run *trial, const struct checkup *c, uint6
 
 /* The user's network or disk may be too slow for correct code. So a missed demand is a bug only if
  * the code also misses one without them. */
-static bool confirm_without_pins(struct checkup_run *trial, const struct checkup *c, uint64_t seed,
+static bool confirm_without_pins(struct checkup_run *run, const struct checkup *c, uint64_t seed,
                                  struct failure *failure)
 {
     const bool has_own_pins = c->target->pin_count > (c->target->spreads_clocks ? 1u : 0u);
-    if (!has_own_pins || trial->missed == DEMAND_NOTHING || trial->row.result != CHECKUP_FAIL)
+    if (!has_own_pins || run->missed == DEMAND_NOTHING || run->row.result != CHECKUP_FAIL)
         return true;
-    struct checkup_run plain = {.agreement = trial->missed, .omits_pins = true};
+    struct checkup_run plain = {.agreement = run->missed, .omits_pins = true};
     const bool good = run_script(&plain, c, seed, failure);
     if (plain.row.result != CHECKUP_FAIL)
-        leave_open(trial,
-                   arena_format(&trial->arena, "%s, but only with --set", trial->row.remark));
+        leave_open(run, arena_format(&run->arena, "%s, but only with --set", run->row.remark));
     arena_free(&plain.arena);
     return good;
 }
@@ -423,44 +418,44 @@ static bool confirm_without_pins(struct checkup_run *trial, const struct checkup
 struct test_runs {
     struct checkup *checkup;
     enum demand agreement; /* a copy that no thread changes */
-    struct checkup_run trials[CHECKUP_RUNS_MAX];
+    struct checkup_run all[CHECKUP_RUNS_MAX];
 };
 
 static bool run_trial(void *context, size_t number, struct failure *failure)
 {
     struct test_runs *runs = context;
     const struct checkup *c = runs->checkup;
-    struct checkup_run *trial = &runs->trials[number];
+    struct checkup_run *run = &runs->all[number];
     const uint64_t seed = (c->seed - 1) % SEEDS_MAX * CHECKUP_RUNS_MAX + 1 + number;
-    trial->agreement = runs->agreement;
-    if (!run_script(trial, c, seed, failure))
+    run->agreement = runs->agreement;
+    if (!run_script(run, c, seed, failure))
         return false;
     /* What the nodes do not show even without faults, no test can demand. */
     const bool is_unreported
-        = trial->missed == DEMAND_FOLLOWERS || trial->missed == DEMAND_NAMED_LEADER;
+        = run->missed == DEMAND_FOLLOWERS || run->missed == DEMAND_NAMED_LEADER;
     if (c->row_count == TEST_START && is_unreported) {
-        trial->agreement = trial->missed - 1;
-        trial->row.result = trial->missed == DEMAND_FOLLOWERS ? CHECKUP_NOTE : CHECKUP_OK;
+        run->agreement = run->missed - 1;
+        run->row.result = run->missed == DEMAND_FOLLOWERS ? CHECKUP_NOTE : CHECKUP_OK;
         return true;
     }
-    const bool has_stopped_short = trial->missed != DEMAND_NOTHING || trial->row.is_open;
-    if (c->row_count == TEST_START && has_stopped_short && trial->agreement > DEMAND_ONE_LEADER) {
-        trial->agreement = DEMAND_ONE_LEADER;
-        if (!run_script(trial, c, seed, failure))
+    const bool has_stopped_short = run->missed != DEMAND_NOTHING || run->row.is_open;
+    if (c->row_count == TEST_START && has_stopped_short && run->agreement > DEMAND_ONE_LEADER) {
+        run->agreement = DEMAND_ONE_LEADER;
+        if (!run_script(run, c, seed, failure))
             return false;
     }
     /* A demand that gives only a note must neither end the test, nor be in a regression test. */
-    const bool ended_early = trial->missed != DEMAND_NOTHING || trial->row.result == CHECKUP_FAIL;
+    const bool ended_early = run->missed != DEMAND_NOTHING || run->row.result == CHECKUP_FAIL;
     if (must_agree(c) || !ended_early)
-        return confirm_without_pins(trial, c, seed, failure);
-    const struct checkup_row first = trial->row;
-    const enum demand agreement = trial->agreement;
-    trial->agreement = DEMAND_LEADER;
+        return confirm_without_pins(run, c, seed, failure);
+    const struct checkup_row first = run->row;
+    const enum demand agreement = run->agreement;
+    run->agreement = DEMAND_LEADER;
     const bool good
-        = run_script(trial, c, seed, failure) && confirm_without_pins(trial, c, seed, failure);
-    trial->agreement = agreement;
-    if (trial->row.result < first.result && !trial->row.is_open)
-        trial->row = first;
+        = run_script(run, c, seed, failure) && confirm_without_pins(run, c, seed, failure);
+    run->agreement = agreement;
+    if (run->row.result < first.result && !run->row.is_open)
+        run->row = first;
     return good;
 }
 
@@ -473,21 +468,21 @@ static bool count_trial(void *context, size_t number)
 {
     struct test_runs *runs = context;
     struct checkup *c = runs->checkup;
-    const struct checkup_run *trial = &runs->trials[number];
+    const struct checkup_run *run = &runs->all[number];
     struct checkup_row *row = &c->rows[c->row_count];
     row->runs++;
-    if (trial->agreement < c->agreement)
-        c->agreement = trial->agreement;
-    if (trial->row.longest_outage > row->longest_outage)
-        row->longest_outage = trial->row.longest_outage;
-    if (trial->row.result > row->result || trial->row.is_open) {
-        row->is_open = trial->row.is_open;
-        row->result = trial->row.result;
-        row->remark = kept(c, trial->row.remark);
+    if (run->agreement < c->agreement)
+        c->agreement = run->agreement;
+    if (run->row.longest_outage > row->longest_outage)
+        row->longest_outage = run->row.longest_outage;
+    if (run->row.result > row->result || run->row.is_open) {
+        row->is_open = run->row.is_open;
+        row->result = run->row.result;
+        row->remark = kept(c, run->row.remark);
     }
     if (row->result == CHECKUP_FAIL) {
-        row->failed = trial->row.failed;
-        row->follows_restart = trial->row.follows_restart;
+        row->failed = run->row.failed;
+        row->follows_restart = run->row.follows_restart;
         row->failed.text = kept(c, row->failed.text);
         row->failed.problem = kept(c, row->failed.problem);
         row->failed.remark = row->remark;
@@ -503,12 +498,11 @@ static bool count_trial(void *context, size_t number)
 static void conclude_start(struct checkup *c, const struct test_runs *runs)
 {
     struct checkup_row *row = &c->rows[TEST_START];
-    for (const struct checkup_run *trial = runs->trials; trial < runs->trials + row->runs;
-         trial++) {
-        if (trial->rivals != NULL)
-            c->rivals = kept(c, trial->rivals);
-        if (trial->misplaced_leader != NULL)
-            c->misplaced_leader = kept(c, trial->misplaced_leader);
+    for (const struct checkup_run *run = runs->all; run < runs->all + row->runs; run++) {
+        if (run->rivals != NULL)
+            c->rivals = kept(c, run->rivals);
+        if (run->misplaced_leader != NULL)
+            c->misplaced_leader = kept(c, run->misplaced_leader);
     }
     if (c->target->has_leaderless_start && row->result < CHECKUP_SKIPPED && !row->is_open) {
         row->result = CHECKUP_NOTE;
@@ -532,7 +526,7 @@ bool checkup_run_next(struct checkup *c, struct failure *failure)
     if (test == TEST_START)
         conclude_start(c, &runs);
     for (size_t i = 0; i < tasks.count; i++)
-        arena_free(&runs.trials[i].arena);
+        arena_free(&runs.all[i].arena);
     c->row_count += good;
     if (!good && interrupt_came())
         failure_clear(failure);

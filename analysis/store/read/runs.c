@@ -58,7 +58,6 @@ struct selection select_settings_in(struct database *d, const char *parameters,
     return selection_open(d, columns, ALL_RUNS, failure, "json_each(%Q) ORDER BY id", parameters);
 }
 
-/* A JSON object as a line "key=value" for each key. */
 /* A run may have no row in `origin`. */
 #define ORIGIN(column) "(SELECT " column " FROM origin WHERE run_id = run.id)"
 
