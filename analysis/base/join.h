@@ -12,5 +12,7 @@ const char *join_separator(size_t index, size_t count, const char *last);
 /* The whole list; "" if `count` is 0. */
 const char *join_list(struct arena *arena, const char *const *texts, size_t count,
                       const char *last);
+/* A copy of the text with a space for each newline. */
+char *join_lines(struct arena *arena, const char *text);
 
 #endif

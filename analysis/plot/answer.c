@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/base/join.h"
 #include "analysis/compare/answer/answer.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/setup.h"
@@ -81,14 +82,6 @@ bool answer_applies(const struct plot_runs *runs, const struct plot_request *req
     return !has_own_roles && runs->whole == NULL && request->metric_count == 0 && !request->one_run;
 }
 
-static const char *on_one_line(struct arena *arena, const char *text)
-{
-    char *copy = arena_array(arena, strlen(text) + 1, 1);
-    for (size_t i = 0; text[i] != '\0'; i++)
-        copy[i] = (char) (text[i] == '\n' ? ' ' : text[i]);
-    return copy;
-}
-
 bool answer_tell(struct database *database, struct plot_runs *runs,
                  const struct plot_request *request, struct chart *chart, struct failure *failure)
 {
@@ -106,11 +99,11 @@ bool answer_tell(struct database *database, struct plot_runs *runs,
                                    &chart->arena, &title, failure);
     chart->hidden_rates = title.rate_detail;
     if (title.is_warning)
-        chart->title_warning = on_one_line(&chart->arena, title.text);
+        chart->title_warning = join_lines(&chart->arena, title.text);
     if (answer_applies(runs, request) && request->title == NULL)
         chart->title = title.text;
     else if (!answer_applies(runs, request) && title.objection != NULL)
-        chart->objection = on_one_line(&chart->arena, title.objection);
+        chart->objection = join_lines(&chart->arena, title.objection);
     return good;
 }
 

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/base/join.h"
 #include "analysis/plot/colours.h"
 #include "sim/assert.h"
 
@@ -140,9 +141,7 @@ static double write_title(const struct sheet *s, const char *title, double top)
     const struct type type = {s->is_narrow ? NARROW_TITLE_SIZE : TITLE_SIZE, .is_bold = true};
     const size_t first = strcspn(title, "\n");
     struct arena arena = {};
-    char *text = arena_array(&arena, strlen(title) + 1, 1);
-    for (size_t i = 0; title[i] != '\0'; i++)
-        text[i] = title[i] == '\n' ? ' ' : title[i];
+    char *text = join_lines(&arena, title);
     const char *rest = "";
     if (title[first] != '\0' && sheet_text_width(s, text, type) > s->width - 2 * SHEET_EDGE) {
         text[first] = '\0';

@@ -3,16 +3,11 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "analysis/base/join.h"
 #include "analysis/base/phrase.h"
 #include "analysis/store/stored_untested.h"
 
 #define VARIANTS_MAX 2u /* that get sentences of their own */
-
-static void put_sentences(FILE *out, const char *lines)
-{
-    for (; *lines != '\0'; lines++)
-        fputc(*lines == '\n' ? ' ' : *lines, out);
-}
 
 const char *gaps_words(struct arena *arena, const struct gap *gaps, size_t count, unsigned topics)
 {
@@ -27,7 +22,7 @@ const char *gaps_words(struct arena *arena, const struct gap *gaps, size_t count
         untested_add(&all, &gaps[alike].untested);
     }
     if (alike == count)
-        put_sentences(out, untested_words(arena, &all, topics));
+        fputs(join_lines(arena, untested_words(arena, &all, topics)), out);
     for (size_t i = 0; alike < count && i < count; i++) {
         const char *words = untested_words(arena, &gaps[i].untested, topics);
         if (*words == '\0' || affected++ >= VARIANTS_MAX)
