@@ -1,9 +1,9 @@
 /* Judges a change of the settings by its rate of false failovers, which the runs are too short to
  * show:
  *
- * A change is worse if its rate is clearly above both the limit and the old rate. If it brings the
- * rate under the limit, and half its timeout would not, outages may grow by the same factor as the
- * timeout. */
+ * A change is worse if it shortens a timeout that passed to one that does not, or if its rate is
+ * clearly above both the limit and the old rate. If it brings the rate under the limit, and half
+ * its timeout would not, outages may grow by the same factor as the timeout. */
 #include <math.h>
 
 #include "analysis/compare/regression/regression.h"
@@ -207,9 +207,37 @@ static void add_rates(const struct judging *j, const struct rate *old, const str
     regression_decide(
         &f, shift,
         arena_format(&j->regression->arena, "%s %s", reason, rate_limit_words(j->test.limit).text));
+    f.is_excused = shift == SHIFT_NOT_COMPARED;
     /* Only a file can take the objective that repeats the estimate. */
     f.worst_run = j->regression->request.files[SIDE_NEW] != NULL ? first_run(j, SIDE_NEW) : 0;
     regression_add(j->regression, j->variant, f);
+}
+
+/* For a new rate that does not pass. A limit of the estimate is no evidence against the change, so
+ * an undecided rate is shown, but fails no test. */
+static bool judge_failed_rate(const struct judging *j, const struct rate *new)
+{
+    const struct rate_limit limit = j->test.limit;
+    const bool is_shorter = timeout_factor(j) < 1;
+    const bool is_too_high = rate_is_clearly_too_high(new, limit);
+    if (!is_too_high && !is_shorter)
+        return true;
+    const struct rate *old = rate_of(j, SIDE_OLD);
+    if (old == NULL || !rate_has_value(old))
+        return old != NULL;
+    /* New stalls only show what was true before, but a shorter timeout is worse under any. */
+    const bool has_risen = is_too_high && new->per_day.low > old->per_day.high
+                           && (has_same_conditions(j) || is_shorter);
+    const enum rate_ruling ruling = rate_ruling(new, limit);
+    const bool has_crossed
+        = is_shorter && ruling == RATE_TOO_HIGH && rate_ruling(old, limit) == RATE_PASSES;
+    struct arena *arena = &j->regression->arena;
+    if (has_risen || has_crossed)
+        add_rates(j, old, new, SHIFT_WORSE, "it has risen, and the limit is");
+    else if (ruling == RATE_TOO_LITTLE_COVERED && !limit.is_objective)
+        add_rates(j, old, new, SHIFT_NOT_COMPARED,
+                  arena_format(arena, "%s; the limit is", rate_lack_words(arena, new, limit)));
+    return true;
 }
 
 bool regression_judge_rate(struct regression *r, struct regression_variant *v,
@@ -225,20 +253,15 @@ bool regression_judge_rate(struct regression *r, struct regression_variant *v,
     const struct rate *new = rate_of(&j, SIDE_NEW);
     if (new == NULL)
         return false;
-    const bool is_too_high = rate_is_clearly_too_high(new, limit);
-    const bool passes = rate_ruling(new, limit) == RATE_PASSES;
-    if (passes)
-        allow_elections(&j);
-    if (!is_too_high && !(passes && may_be_repair(&j)))
+    if (rate_ruling(new, limit) != RATE_PASSES)
+        return judge_failed_rate(&j, new);
+    allow_elections(&j);
+    if (!may_be_repair(&j))
         return true;
     const struct rate *old = rate_of(&j, SIDE_OLD);
     if (old == NULL || !rate_has_value(old))
         return old != NULL;
-    /* New stalls only show what was true before, but a shorter timeout is worse under any. */
-    const bool is_to_blame = has_same_conditions(&j) || timeout_factor(&j) < 1;
-    if (is_too_high && is_to_blame && new->per_day.low > old->per_day.high)
-        add_rates(&j, old, new, SHIFT_WORSE, "it has risen, and the limit is");
-    if (is_too_high || rate_ruling(old, limit) == RATE_PASSES || !rate_has_hits(old))
+    if (rate_ruling(old, limit) == RATE_PASSES || !rate_has_hits(old))
         return true;
     bool is_excused;
     if (!excuse_outages(&j, &is_excused))

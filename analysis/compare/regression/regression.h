@@ -66,7 +66,7 @@ struct regression_metric {
     struct measurement_change change;
     enum shift shift;
     /* It is not compared, but fails no test: it may only seem better, or the old cluster did not
-     * work, and the new one does. */
+     * work, and the new one does; or it is an undecided REGRESSION_RATE. */
     bool is_excused;
     const char *reason; /* of the shift, if the values do not show it; or NULL */
     int64_t worst_run;  /* of the new database; or 0 */
@@ -176,8 +176,8 @@ void regression_test(const struct regression *r, struct regression_metric *f,
                      const struct measurement *new, const struct measurement *old);
 /* Adds the shares of runs to the metrics of all variants, and sets `is_biased`. */
 bool regression_judge_shares(struct regression *r, struct failure *failure);
-/* After all other metrics are judged: adds REGRESSION_RATE if it has crossed the limit or risen
- * above it, and excuses the outages that its repair costs. */
+/* After all other metrics are judged: adds REGRESSION_RATE if it has crossed the limit, risen above
+ * it, or is undecided at a shorter timeout; and excuses the outages that its repair costs. */
 bool regression_judge_rate(struct regression *r, struct regression_variant *v,
                            struct failure *failure);
 /* The variant's runs on one side; NULL if that database lacks the variant. */

@@ -82,18 +82,20 @@ static void judge_case(struct suite_outcomes *s, struct outcome_row *row,
                                                     row->label, .value = words});
 }
 
-/* The table shows the slower failover, but not what it has bought. `rate` can be NULL. */
-static void note_repair(struct suite_outcomes *s, const char *label,
-                        const struct regression_metric *rate)
+/* The table shows the new failover time, but not its effect on the rate. `rate` can be NULL. */
+static void note_rate(struct suite_outcomes *s, const char *label,
+                      const struct regression_metric *rate)
 {
-    if (rate != NULL && rate->shift == SHIFT_BETTER)
-        check_list_add(
-            &s->reasons,
-            (struct check_line){
-                MARK_NOTE, label,
-                .value = arena_format(s->arena, "false failovers went from %s to %s (%s)",
-                                      regression_value_text(rate, SIDE_OLD).text,
-                                      regression_value_text(rate, SIDE_NEW).text, rate->reason)});
+    if (rate == NULL || rate->shift == SHIFT_WORSE)
+        return;
+    const char *words
+        = rate->shift == SHIFT_BETTER
+              ? arena_format(s->arena, "false failovers went from %s to %s (%s)",
+                             regression_value_text(rate, SIDE_OLD).text,
+                             regression_value_text(rate, SIDE_NEW).text, rate->reason)
+              : arena_format(s->arena, "the rate of false failovers is undecided (%s)",
+                             rate->reason);
+    check_list_add(&s->reasons, (struct check_line){MARK_NOTE, label, .value = words});
 }
 
 /* The cases of a metric carry the variant's label, and the others the name of its group. */
@@ -146,7 +148,7 @@ void outcomes_judge(struct suite_outcomes *s, struct test_outcome *test,
              c != NULL && c < cases->cases + cases->count; c++)
             if (c->failure != NULL && is_of_variant(c, groups, r, i))
                 judge_case(s, &row, v, c);
-        note_repair(s, row.label, metric_named_in(v, REGRESSION_RATE));
+        note_rate(s, row.label, metric_named_in(v, REGRESSION_RATE));
         ARRAY_APPEND(s->arena, test->rows, test->row_count, row);
         if (row.result > test->result)
             test->result = row.result;

@@ -24,6 +24,10 @@ change 1 3s 1500ms "$stalls" && rate_is worse
 change 0 1500ms 3s "$stalls" && rate_is better
 change 0 6s 4s "$stalls" && rate_is absent
 
+# `tune` rejects 2.2 s at 1.1 a month, although the interval contains the limit. It keeps 2.4 s.
+change 1 3s 2200ms "$stalls" && rate_is worse
+change 0 3s 2400ms "$stalls" && rate_is absent
+
 # A repair may be longer than it must be, but not twice as long.
 change 0 1500ms 4s "$stalls"
 change 1 1500ms 15s "$stalls" && rate_is better
@@ -44,6 +48,24 @@ change 0 1500ms 3s "$stalls, objectives: [false_failovers < 1/month]"
 change 0,1 1500ms 1500ms 'hiccups: []' "$stalls" && rate_is absent
 change 0,1 1s 1500ms 'hiccups: []' "$stalls" && rate_is absent
 change 1 3s 1500ms 'hiccups: []' "$stalls" && rate_is worse
+
+# With this jitter, the estimate cannot decide the rate of five nodes at 150 ms. Plain runs have about 15 a month.
+jitter() { # STATUS OLD_SETTINGS NEW_SETTINGS
+    local cluster='algorithm: raft, raft: {pre_vote: true}, cluster: {nodes: 5}, duration: 2m,
+        faults: [{every: 30s, for: 8s, latency: 90ms..260ms}]'
+    echo "{$cluster, $2}" >old.yaml
+    echo "{$cluster, $3}" >new.yaml
+    ends_with "$1" compare new.yaml --against old.yaml --runs 20 --json
+}
+jitter 0 'failure_timeout: 1s' 'failure_timeout: 150ms' && rate_is not_compared
+jitter 1 'failure_timeout: 1s' 'failure_timeout: 150ms, objectives: [false_failovers < 1/month]'
+jitter 0 'failure_timeout: 1s' 'failure_timeout: 600ms' && rate_is absent
+jitter 0,1 'failure_timeout: 160ms' 'failure_timeout: 150ms' && rate_is not_compared
+jitter 0 'failure_timeout: 150ms' 'failure_timeout: 1s' && rate_is absent
+echo '{algorithm: raft, raft: {pre_vote: true}, failure_timeout: 5s, cluster: {nodes: 3}, duration: 3m,
+    faults: [{every: 1m, for: 10s, busy: leader, delay: exponential(20ms)}]}' >old.yaml
+echo '{extends: old.yaml, failure_timeout: 3s}' >new.yaml
+ends_with 0 compare new.yaml --against old.yaml --runs 20 --json && rate_is not_compared
 
 # The repair of keepalived lengthens the overlap after a lost advertisement, too.
 echo '{system: keepalived, cluster: {nodes: 2, priorities: {n1: 150, n2: 100}}, network: {loss: 1%}, duration: 4m,
