@@ -2,7 +2,6 @@
 
 1. Advice that was applied is not undone by the next advice, of `tune` or of `review`.
 2. With fresh seeds, a `Fix` adds no split brain, stale write or lost write, and `Cost` names whatever else gets clearly worse.
-   Fencing accepts a replaced leader's writes before its successor's first one. They are safe, but `Cost` must name them.
 3. With fresh seeds, a `Fix` removes most of the worst problem that it names.
 
 The laws need no expected values. Only `run` decides what a change does.
@@ -56,7 +55,7 @@ BURDENS = [
     Burden("leader_changes", "election|stalls depose|change", count=1),
     Burden("storms", "storm", count=0.2),
     Burden("split_brain", "split brain", count=1),
-    Burden("stale_writes", "split brain|stale writes", count=1),
+    Burden("stale_writes", "split brain", count=1),
     Burden("lost_writes", "lost writes", count=1),
 ]
 
@@ -174,8 +173,7 @@ def costs_are_named(a: Advised) -> Iterator[str]:
     for metric in filter(measured.__contains__, UNSAFE):
         was, now = ([float(value > 0) for value in runs[metric]] for runs in (before, after))
         is_new = sum(was) == 0 and sum(now) > 1  # one run could be too rare for any verification
-        is_fenced = metric == "stale_writes" and as_settings(fix["settings"]).get("workload.guard") == "fencing"
-        if (is_new or rises(was, now, 0)) and not (is_fenced and "stale writes" in fix["cost"]):
+        if is_new or rises(was, now, 0):
             yield f"it adds {metric}: {sum(now):g} of {len(now)} runs instead of {sum(was):g}"
     for burden in (burden for burden in BURDENS if burden.metric in measured):
         was, now = before[burden.metric], after[burden.metric]

@@ -24,7 +24,13 @@ matches '^Cost +the mean time without service of a run rises'
 omits Risk
 ends_with 0 why s.yaml --json && is 'changes[0].verdict' fix && is 'cures[0].remains' '["outage","leader_changes"]'
 
-# It also needs its store.
+# Fencing accepts the writes of a replaced leader until its successor writes.
+echo '{system: curator, cluster: {nodes: 3}, duration: 15m, workload: {interval: 5s},
+  faults: [{every: 190s..260s, until: 640s, for: 75s..110s, block: {from: store, to: leader}}]}' >s.yaml
+ends_with 0,1 tune s.yaml
+matches '^Fix .*workload.guard=fencing' '^Cost .*stale writes rises from 0 to'
+
+# A holder that steps down also needs its store.
 echo '{system: postgres_lock, postgres_lock: {steps_down: never}, cluster: {nodes: 2}, duration: 3m}' >s.yaml
 ends_with 0,1 survive s.yaml
 says 'with the fix, it does not survive the loss of the store' 'no recovery (the loss of the store)' 'a partition of at least'
