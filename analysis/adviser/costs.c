@@ -86,7 +86,7 @@ static const char *new_stale_writes(struct advice_search *search, const struct c
     if (was != 0 || !(is > 0) || fails(search, candidate, TRIAL_WRITTEN, SYMPTOM_SPLIT_BRAIN))
         return "";
     return arena_format(&search->arena, "the mean number of stale writes rises from 0 to %s",
-                        phrase_rough(is).text);
+                        phrase_number(is).text);
 }
 
 static const char *grown_downtime(struct advice_search *search, const struct candidate *candidate,

@@ -1,9 +1,10 @@
 /* Judges a change of the settings by its rate of false failovers, which the runs are too short to
  * show:
  *
- * A change is worse if it shortens a timeout that passed to one that does not, or if its rate is
- * clearly above both the limit and the old rate. If it brings the rate under the limit, and half
- * its timeout would not, outages may grow by the same factor as the timeout. */
+ * A change is worse if the old rate passed, and a shorter timeout has made the rate too high. It is
+ * also worse if the rate is clearly above both the limit and the old rate. If it brings the rate
+ * under the limit, and half its timeout would not, outages may grow by the same factor as the
+ * timeout. */
 #include <math.h>
 
 #include "analysis/compare/regression/regression.h"
@@ -213,8 +214,8 @@ static void add_rates(const struct judging *j, const struct rate *old, const str
     regression_add(j->regression, j->variant, f);
 }
 
-/* For a new rate that does not pass. A limit of the estimate is no evidence against the change, so
- * an undecided rate is shown, but fails no test. */
+/* For a new rate that does not pass. An undecided rate is shown, but fails no test, because
+ * harmless changes have one, too. */
 static bool judge_failed_rate(const struct judging *j, const struct rate *new)
 {
     const struct rate_limit limit = j->test.limit;
@@ -223,10 +224,11 @@ static bool judge_failed_rate(const struct judging *j, const struct rate *new)
     if (!is_too_high && !is_shorter)
         return true;
     const struct rate *old = rate_of(j, SIDE_OLD);
-    if (old == NULL || !rate_has_value(old))
-        return old != NULL;
+    if (old == NULL)
+        return false;
     /* New stalls only show what was true before, but a shorter timeout is worse under any. */
-    const bool has_risen = is_too_high && new->per_day.low > old->per_day.high
+    const bool has_risen = is_too_high && rate_has_value(old)
+                           && new->per_day.low > old->per_day.high
                            && (has_same_conditions(j) || is_shorter);
     const enum rate_ruling ruling = rate_ruling(new, limit);
     const bool has_crossed

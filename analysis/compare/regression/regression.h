@@ -65,8 +65,8 @@ struct regression_metric {
 
     struct measurement_change change;
     enum shift shift;
-    /* It is not compared, but fails no test: it may only seem better, or the old cluster did not
-     * work, and the new one does; or it is an undecided REGRESSION_RATE. */
+    /* It is not compared, but fails no test. That holds for a gain that may mislead, for a cluster
+     * that works now and did not before, and for an undecided REGRESSION_RATE. */
     bool is_excused;
     const char *reason; /* of the shift, if the values do not show it; or NULL */
     int64_t worst_run;  /* of the new database; or 0 */

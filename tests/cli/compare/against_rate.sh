@@ -67,6 +67,13 @@ echo '{algorithm: raft, raft: {pre_vote: true}, failure_timeout: 5s, cluster: {n
 echo '{extends: old.yaml, failure_timeout: 3s}' >new.yaml
 ends_with 0 compare new.yaml --against old.yaml --runs 20 --json && rate_is not_compared
 
+# The estimate can replay this recording with neither timeout.
+awk 'BEGIN { print "kind,start_unix,length_ms\nbegin,1800000000,0"
+    for (t = 60; t < 30 * 86400; t += 600) printf "wake,%d,%d\n", 1800000000 + t, 20 + t % 97
+    print "end,1802592000,0" }' >month.csv
+recorded='hiccups: [{recorded: month.csv, of: all}]'
+change 0,1 500ms 450ms "$recorded" && rate_is not_compared
+
 # The repair of keepalived lengthens the overlap after a lost advertisement, too.
 echo '{system: keepalived, cluster: {nodes: 2, priorities: {n1: 150, n2: 100}}, network: {loss: 1%}, duration: 4m,
     faults: [{at: 60s..70s, for: 90s, crash: leader}]}' >vip.yaml
